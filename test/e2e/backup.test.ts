@@ -6,7 +6,7 @@ import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserve
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
+import { foldRow, pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
 
 describe('A window with a backup in which objects were deleted @release', () => {
 	let dir: string;
@@ -40,11 +40,7 @@ describe('A window with a backup in which objects were deleted @release', () => 
 		removeTempDir(dir);
 	});
 
-	const open = async (name: RegExp) => {
-		const row = rowOf(window, name);
-		await row.waitFor({ timeout: 30_000 });
-		await row.locator('.monaco-tl-twistie').click();
-	};
+	const open = (name: RegExp) => foldRow(rowOf(window, name), 'open');
 	const editor = (text: RegExp) => window.page.locator('.editor-instance .view-lines', { hasText: text }).last();
 
 	it('shows it like a cluster, and says that it is a backup', async () => {

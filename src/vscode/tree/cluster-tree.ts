@@ -87,14 +87,14 @@ export class ClusterTree extends Tree {
 		return item;
 	}
 
-	override async getChildren(node?: TreeNode): Promise<TreeNode[]> {
+	protected override async listChildren(node?: TreeNode): Promise<TreeNode[]> {
 		if (node?.isRequested) {
 			const { id = '' } = node.item();
-			const children = this.#requested.get(id) ?? super.getChildren(node);
+			const children = this.#requested.get(id) ?? super.listChildren(node);
 			this.#requested.set(id, children);
 			return children;
 		}
-		const children = await super.getChildren(node);
+		const children = await super.listChildren(node);
 		return node && isCluster(node) && node.otherRows ? [...children, ...(await node.otherRows())] : children;
 	}
 

@@ -1,5 +1,6 @@
 import { type TreeItem, EventEmitter, type Event, type TreeDataProvider } from 'vscode';
 import type { Ending } from '../emitter.ts';
+import { Answers } from './answers.ts';
 import { DrawnRows, type Parent, type TreeNode } from './drawn-rows.ts';
 
 export type { TreeNode };
@@ -19,10 +20,8 @@ export class Tree implements TreeDataProvider<TreeNode> {
 	readonly #root: Parent;
 	readonly #changed = new EventEmitter<TreeNode | undefined>();
 	readonly onDidChangeTreeData: Event<TreeNode | undefined> = this.#changed.event;
-	// Every parent except the root is a node.
-	protected readonly drawn = new DrawnRows(node =>
-		this.#changed.fire(node === this.#root ? undefined : (node as TreeNode)),
-	);
+	readonly #answers = new Answers();
+	protected readonly drawn = new DrawnRows(node => void this.#redraw(node));
 
 	constructor(roots: () => TreeNode[] | Promise<TreeNode[]>, changes: readonly ((listener: () => void) => Ending)[]) {
 		this.#root = { children: roots };
@@ -44,6 +43,16 @@ export class Tree implements TreeDataProvider<TreeNode> {
 	}
 
 	getChildren(node?: TreeNode): Promise<TreeNode[]> {
+		return this.#answers.track(this.listChildren(node));
+	}
+
+	protected listChildren(node?: TreeNode): Promise<TreeNode[]> {
 		return this.drawn.drawChildren(node ?? this.#root);
+	}
+
+	async #redraw(node: Parent): Promise<void> {
+		await this.#answers.untilDelivered();
+		// Every parent except the root is a node.
+		this.#changed.fire(node === this.#root ? undefined : (node as TreeNode));
 	}
 }
