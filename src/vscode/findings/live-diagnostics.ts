@@ -24,14 +24,10 @@ export function registerLiveDiagnostics(app: App): Disposable {
 		if (shown.length + app.clusters.runs().length === 0) {
 			return;
 		}
-		const [{ markersOf }, { showMarkers }] = await Promise.all([
-			import('./live-markers.ts'),
-			import('./show-markers.ts'),
-		]);
+		const { showMarkers } = await import('./show-markers.ts');
 		shown = app.clusters.runs();
 		assumed = [];
-		const all = (await Promise.all(shown.map(run => markersOf(run, isCovered)))).flat();
-		showMarkers(collection, all);
+		await showMarkers(collection, shown, isCovered);
 	};
 	const soon = () => {
 		clearTimeout(timer);

@@ -1,11 +1,17 @@
 import { Uri, type Diagnostic, type DiagnosticCollection } from 'vscode';
-import { passOnFindings, type Marker } from './live-markers.ts';
+import type { SessionRun } from '../session.ts';
+import { markersOf, passOnFindings } from './live-markers.ts';
 
 /**
  * Sets the markers of only those files in which they have changed. New markers make VS Code cancel a request for quick fixes,
  * even if they are the same as before.
  */
-export function showMarkers(collection: DiagnosticCollection, markers: readonly Marker[]): void {
+export async function showMarkers(
+	collection: DiagnosticCollection,
+	runs: readonly SessionRun[],
+	isCovered: (uri: string, check: string) => boolean,
+): Promise<void> {
+	const markers = (await Promise.all(runs.map(run => markersOf(run, isCovered)))).flat();
 	const byFile = Map.groupBy(markers, ({ uri }) => uri.toString());
 	for (const [uri] of [...collection]) {
 		if (!byFile.has(uri.toString())) {

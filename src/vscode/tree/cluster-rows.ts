@@ -20,6 +20,8 @@ export type Scope = 'all' | 'kubernetes';
 export interface Listing {
 	readonly nodes: TreeNode[];
 	readonly message: string;
+	/** Equal for two listings of the same rows. */
+	readonly look?: string;
 }
 
 /** Contexts come last, because there can be thousands. */
@@ -67,7 +69,8 @@ export async function listRows(
 		...(await app.kubernetes.contexts()).problems,
 		...(filter === '' ? [] : [t('Only contexts with "{0}"', filter)]),
 	];
-	return { nodes, message: lines.join('\n') };
+	const names = nodes.map(node => ('key' in node ? node.key : node.item().label));
+	return { nodes, message: lines.join('\n'), look: JSON.stringify([lines, names]) };
 }
 
 async function findThisMachine(): Promise<TreeNode[]> {

@@ -132,7 +132,7 @@ export class ClusterTree extends Tree {
 		}
 		this.#rows.forEach(({ key }) => this.#update(key));
 		// No event reports the files of a cluster that appear in the workspace.
-		if (this.#shown && describeListing(await this.#list()) !== describeListing(await this.#shown)) {
+		if (this.#shown && (await this.#list()).look !== (await this.#shown).look) {
 			this.refresh();
 		}
 	}
@@ -227,10 +227,6 @@ export class ClusterTree extends Tree {
 			this.update(row).catch(error => this.#app.log.bug(error));
 		}
 	}
-}
-
-function describeListing({ nodes, message }: Listing): string {
-	return JSON.stringify([message, nodes.map(node => (isCluster(node) ? node.key : node.item().label))]);
 }
 
 /** Checks a property instead of classes, which are loaded later. */
