@@ -45,7 +45,7 @@ const signatures: readonly (readonly [program: string, pattern: RegExp])[] = [
 	['rke2', /Starting rke2 (?:agent )?v|rke2 is up and running/],
 	[
 		'K3s/RKE2',
-		/(?:level=\w+ msg=|^[A-Z]{4}\[).{0,300}(?:\b(?:k3s|rke2)\b|starting kubernetes|bootstrap data|[Mm]anaged etcd|Shutdown request received|Failed to test (?:etcd|data store) connection|temporary etcd)|^Error: (?:starting kubernetes|preparing server): /,
+		/(?:level=\w+ msg=|^[A-Z]{4}\[).{0,300}(?:(?<!-)\b(?:k3s|rke2)\b(?!-(?!serving|[\w-]{1,30}-load-balancer))|starting kubernetes|bootstrap data|[Mm]anaged etcd|Shutdown request received|Failed to test (?:etcd|data store) connection|temporary etcd)|^Error: (?:starting kubernetes|preparing server): /,
 	],
 	[
 		'kubeadm',

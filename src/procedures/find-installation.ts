@@ -1,11 +1,10 @@
-import type { Facts, Member } from '../model/facts.ts';
+import type { Facts } from '../model/facts.ts';
 import type { HostState } from '../model/host.ts';
 import type { ShownDistribution } from '../model/log-facts.ts';
 import type { Distribution } from '../model/kubernetes.ts';
-import { nodeOfMember } from '../model/members.ts';
 import { answersOf } from '../model/reply.ts';
 import { defaultRancher, unknownInstallation, type Installation } from './installation.ts';
-import { distributionIn, distributionOfIssuers } from './installation-signs.ts';
+import { distributionIn, distributionOfCertificates } from './installation-signs.ts';
 
 const eitherRancher: Installation = { ...defaultRancher('k3s'), mayBeRke2: true };
 
@@ -58,44 +57,23 @@ export function installationOf(facts: Partial<Facts>, hostName?: string): Instal
 	if (logs.some(({ program }) => program === 'K3s/RKE2')) {
 		return eitherRancher;
 	}
-	const members = answersOf(facts.memberLists ?? []).flatMap(({ answer }) => answer.members);
-	const chains = [
-		...answersOf(facts.certificates ?? []).flatMap(({ answer }) => answer.chain),
-		...answersOf(facts.peerConnections ?? []).flatMap(({ answer }) => answer.handshake?.chain ?? []),
-		...(facts.ownCertificates ?? []).map(({ certificate }) => certificate),
+	return installationOfConnection(facts);
+}
+
+/**
+ * What the certificates of a connection to etcd show. They cannot show kubeadm, whose CA also serves members that are no pods. The
+ * names of members show nothing: not only K3s and RKE2 give them a random suffix.
+ */
+export function installationOfConnection(facts: Partial<Facts>): Installation {
+	const { caFile = '', certificates = [], peerConnections = [], ownCertificates = [] } = facts;
+	const isInPlace = /\/server\/tls\/etcd\/server-ca\.crt$|^\/system\/secrets\/etcd\/ca\.crt$/.test(caFile);
+	const ofMembers = [
+		...answersOf(certificates).flatMap(({ answer }) => answer.chain),
+		...answersOf(peerConnections).flatMap(({ answer }) => answer.handshake?.chain ?? []),
 	];
-	return installationOfMembers(
-		members,
-		facts.caFile,
-		chains.map(({ issuer }) => issuer),
-	);
-}
-
-/** What a connection to etcd shows. It cannot show kubeadm, whose CA also serves members that are no pods. */
-export function installationOfMembers(
-	members: readonly Pick<Member, 'name' | 'peerUrls'>[],
-	caFile = '',
-	issuers: readonly string[] = [],
-): Installation {
-	const ofFile = caFile.endsWith('/server/tls/etcd/server-ca.crt') ? distributionIn([caFile]) : undefined;
-	// Any other CA refutes the names.
-	const ofNames = issuers.length === 0 && haveNamesOfRancher(members) ? 'rancher' : undefined;
-	const shown = ofFile ?? distributionOfIssuers(issuers) ?? ofNames;
-	if (shown === 'rancher') {
-		return eitherRancher;
-	}
-	return installationOfDistribution(shown === 'kubeadm' ? undefined : shown);
-}
-
-/** Each has a random suffix, and TLS between peers. A suffix of digits alone can be a date. */
-function haveNamesOfRancher(members: readonly Pick<Member, 'name' | 'peerUrls'>[]): boolean {
-	const started = members.filter(({ name }) => name !== '');
-	return (
-		started.some(({ name }) => !/-\d+$/.test(name)) &&
-		started.every(
-			({ name, peerUrls }) => nodeOfMember(name) !== name && peerUrls.every(url => url.startsWith('https:')),
-		)
-	);
+	const own = ownCertificates.map(({ certificate }) => certificate);
+	const shown = (isInPlace ? distributionIn([caFile]) : undefined) ?? distributionOfCertificates(ofMembers, own);
+	return shown === 'rancher' ? eitherRancher : installationOfDistribution(shown);
 }
 
 /** With its default settings. */

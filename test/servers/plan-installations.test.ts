@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readClusterState } from '../../src/operations/run/cluster-state.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -59,5 +60,32 @@ describe('Real etcd with the CA and the names of K3s or RKE2, and without Nodes'
 		const causes = JSON.stringify(JSON.parse(stdout).causes);
 		assert.match(causes, /K3s or RKE2.*k3s kubectl delete node --ignore-not-found -- s3/);
 		assert.doesNotMatch(causes, /member (?:add|replace)/);
+	});
+});
+
+describe('Real etcd with --peer-auto-tls', () => {
+	let cluster: Cluster;
+	before(async () => {
+		const withoutFiles = ['cert-file', 'key-file', 'trusted-ca-file'].map(flag => `--peer-${flag}=`);
+		cluster = await startCluster({
+			tls: true,
+			flags: [...withoutFiles, '--peer-client-cert-auth=false', '--peer-auto-tls'],
+		});
+	});
+	after(() => cluster.close());
+
+	it('gets the general steps for a member that is down, although its issuer is that of Talos', async () => {
+		const { dir, ca, client } = cluster.pki ?? assert.fail();
+		await cluster.member(2).stop();
+		const tls = [`--cacert=${ca.cert}`, `--cert=${client.cert}`, `--key=${client.key}`];
+		const asked = ['--check=etcd/member-unreachable', '--window=0', '--format=json', '--record=recording.json'];
+		const { stdout } = await runInProcess(
+			['diagnose', `--endpoints=${cluster.endpoints.join()}`, ...tls, ...asked],
+			dir,
+		);
+		assert.match(readFileSync(join(dir, 'recording.json'), 'utf8'), /"issuer":"O=etcd"/);
+		const causes = JSON.stringify(JSON.parse(stdout).causes);
+		assert.match(causes, /Start .*m2/);
+		assert.doesNotMatch(causes, /talos/i);
 	});
 });

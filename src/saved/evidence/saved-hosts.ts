@@ -127,7 +127,7 @@ function findDistribution(
 ): HostState['distribution'] {
 	const names = components.map(({ component }) => component);
 	const rancher = (['k3s', 'rke2'] as const).find(
-		name => names.includes(name) || files.some(({ path }) => path.includes(`/${name}/`)),
+		name => names.includes(name) || files.some(({ path }) => path.includes(`/rancher/${name}/`)),
 	);
 	const isKubeadm = files.some(({ path }) =>
 		/\/manifests\/kube-apiserver\.yaml$|\/kubeadm-flags\.env$|^\/etc\/kubernetes\/(?:pki\/|admin\.conf)/.test(path),

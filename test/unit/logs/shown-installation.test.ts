@@ -28,7 +28,15 @@ describe('The installation that a text shows', () => {
 		['k3s', 'Version: v1.33.1+k3s1'],
 		['rke2', 'open /var/lib/rancher/rke2/server/db/etcd/config'],
 		['rke2', journal('rke2', 'v3@v3.5.9-k3s1/client.go unix:///run/k3s/containerd/containerd.sock')],
-		['talos', `10.0.0.2: ${damaged}`],
+		['unknown', `10.0.0.2: ${damaged}`],
+		['talos', `$ talosctl logs etcd\n10.0.0.2: ${damaged}`],
+		['unknown', 'Mar 02 10:00:00 rke2-server-1 etcd[7]: a'],
+		['unknown', 'Mar 02 10:00:00 k3s-agent etcd[7]: a'],
+		['unknown', 'time="2026-03-02T10:00:00Z" level=info msg="no route to k3s-worker-1 or old-rke2"'],
+		['rke2', '# systemctl status rke2-server'],
+		['unknown', '$ oc get nodes'],
+		['unknown', '# systemctl status etcd.service\nUnit etcd.service could not be found.'],
+		['unknown', '$ talosctl version\nbash: talosctl: command not found'],
 		['openshift', journal('bootkube.sh', 'a')],
 		['kubeadm', '[preflight] Running pre-flight checks'],
 		['kubeadm', 'open /etc/kubernetes/pki/etcd/peer.crt'],
@@ -47,14 +55,14 @@ describe('The installation that a text shows', () => {
 		['unit', 'Stopped etcd.service.'],
 	];
 	for (const [name, text] of texts) {
-		it(`is ${name}: ${text.slice(0, 60)}`, () => {
-			assert.deepEqual(installationOf({ logs: [digestLines([text], 'a.txt')] }), installations[name]);
+		it(`is ${name}: ${text.slice(0, 60).replace('\n', ' ')}`, () => {
+			assert.deepEqual(installationOf({ logs: [digestLines(text.split('\n'), 'a.txt')] }), installations[name]);
 		});
 	}
 
 	const faults: readonly (readonly [InstallationName, string, cause: RegExp, action: RegExp])[] = [
 		['k3s', journal('k3s', damaged), /damaged/, /systemctl stop k3s.*Delete the Node.*set `server.*mv -T/],
-		['talos', `10.0.0.2: ${damaged}`, /damaged/, /etcd remove-member.*EPHEMERAL/],
+		['talos', `$ talosctl logs etcd\n10.0.0.2: ${damaged}`, /damaged/, /etcd remove-member.*EPHEMERAL/],
 		['unknown', damaged, /damaged/, /quorum member replace/],
 		[
 			'rke2',

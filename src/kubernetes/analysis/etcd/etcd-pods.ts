@@ -128,19 +128,24 @@ export interface DistributionSigns {
 /** The distribution, which determines how etcd can be reached, and the evidence for it. */
 export function distributionOf(signs: DistributionSigns): Pick<EtcdAccess, 'distribution' | 'evidence' | 'datastore'> {
 	const { gitVersion, groups, nodes, pods } = signs;
+	// A worker can be of another kind than its control plane.
+	const servers = nodes.filter(({ metadata }) =>
+		Object.keys(metadata.labels ?? {}).some(key => controlPlane.test(key)),
+	);
+	const deciding = servers.length > 0 ? servers : nodes;
 	const has = (pattern: RegExp) =>
-		nodes.find(({ metadata }) => {
+		deciding.find(({ metadata }) => {
 			const keys = [...Object.keys(metadata.labels ?? {}), ...Object.keys(metadata.annotations ?? {})];
 			return keys.some(key => pattern.test(key));
 		});
-	// Saved output can have nothing but a list of pods.
+	// Operators bring operator.openshift.io to other clusters, too. Saved output can have nothing but a list of pods.
 	const group =
-		groups.find(name => /^(operator|config)\.openshift\.io$/.test(name)) ??
+		groups.find(name => name === 'config.openshift.io') ??
 		pods.find(({ metadata }) => metadata.namespace === 'openshift-etcd')?.metadata.namespace;
 	if (group !== undefined) {
 		return { distribution: 'openshift', evidence: group };
 	}
-	const talos = nodes
+	const talos = deciding
 		.map(node => textOf(node, 'status', 'nodeInfo', 'osImage') ?? '')
 		.find(image => /^Talos/.test(image));
 	if (talos !== undefined) {

@@ -7,7 +7,7 @@ import type { Member } from '../../../model/facts.ts';
 import { textOf, type KubeObject } from '../../../model/kubernetes.ts';
 import { nodeOfMember } from '../../../model/members.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
-import { installationOfDistribution, installationOfMembers } from '../../../procedures/find-installation.ts';
+import { installationOfConnection, installationOfDistribution } from '../../../procedures/find-installation.ts';
 import type { Installation } from '../../../procedures/installation.ts';
 import { decodeKubernetes } from '../../../storage/format/kubernetes-object.ts';
 import type { MemberReader } from './member-reader.ts';
@@ -68,10 +68,10 @@ function findStatefulSet(members: readonly Member[]): Installation | undefined {
 		: undefined;
 }
 
-/** Adds what the connection knows: the host that it was found on, or else the path of its CA. Names alone refuse no plan. */
+/** Adds what the connection knows: the host that it was found on, or else the path of its CA. */
 export function refineInstallation(seen: Installation, { installation, caFile }: Connection): Installation {
 	if (seen.kind === 'unknown') {
-		return installation ?? installationOfMembers([], caFile);
+		return installation ?? installationOfConnection(caFile === undefined ? {} : { caFile });
 	}
 	return installation?.kind === seen.kind ? installation : seen;
 }

@@ -68,6 +68,10 @@ describe('A distribution', () => {
 	it('is detected from API groups, nodes, version, and pods', () => {
 		assert.equal(kindOf({ pods: [kubeadm] }), 'kubeadm');
 		assert.equal(kindOf({ groups: ['config.openshift.io'], pods: [kubeadm] }), 'openshift');
+		assert.equal(kindOf({ groups: ['operator.openshift.io'], pods: [kubeadm] }), 'kubeadm');
+		const worker = nodeOf({}, { status: { nodeInfo: { osImage: 'Talos (v1.13.0)' } } });
+		const nodes = [worker, nodeOf({ 'node-role.kubernetes.io/control-plane': '' })];
+		assert.equal(kindOf({ nodes, pods: [kubeadm] }), 'kubeadm');
 		assert.equal(kindOf({ gitVersion: 'v1.36.3+k3s1' }), 'k3s');
 		assert.equal(kindOf({ gitVersion: 'v1.36.3+rke2r1', pods: [kubeadm] }), 'rke2');
 		assert.equal(kindOf({ nodes: [nodeOf({}, { status: { nodeInfo: { osImage: 'Talos (v1.13.0)' } } })] }), 'talos');
