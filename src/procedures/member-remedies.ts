@@ -93,7 +93,7 @@ export function freeSpace(byPlan: Remedy): Remedy {
 		statefulSet:
 			'Save a snapshot. Then use etcdctl in the pods to compact, to defragment one member at a time, and to disarm the alarm. Compaction permanently deletes older values of keys.',
 		talos:
-			'Save a snapshot with `talosctl --nodes=NODE etcd snapshot FILE`. Run `talosctl --nodes=NODE etcd defrag` on one node at a time, and then `talosctl --nodes=NODE etcd alarm disarm`. If all data is in use, first raise quota-backend-bytes in cluster.etcd.extraArgs.',
+			'Save a snapshot with `talosctl --nodes=NODE etcd snapshot FILE`. Run `talosctl --nodes=NODE etcd defrag` on one node at a time, and then `talosctl --nodes=NODE etcd alarm disarm`. If all data is in use, first raise quota-backend-bytes in cluster.etcd.extraArgs of each control plane node, and apply it with `talosctl --nodes=NODE reboot`, one node at a time.',
 	});
 }
 

@@ -22,7 +22,7 @@ export const renewCertificates = procedure<[Target], ManualStep[]>({
 	rancher(rancher, target) {
 		const step = restartService(rancher, target);
 		const text = t(
-			'{0} renews certificates at its start, if they have expired or expire within 90 days: do the servers one at a time, then the agents.',
+			'{0} renews certificates at its start, if they have expired or expire within 120 days (90 in releases before May 2025): do the servers one at a time, then the agents.',
 			productOf(rancher),
 		);
 		const earlier = t(

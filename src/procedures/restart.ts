@@ -47,6 +47,30 @@ export function reboot(target: Target): ManualStep {
 	});
 }
 
+/** Only etcd and the container runtime need a reboot, which costs a vote of etcd. */
+function restartOnTalos(target: Target): Steps {
+	const { component, name } = target;
+	if (component === 'kubelet') {
+		return [
+			manual(t('Restart the kubelet on {0}.', name), { calls: [talosctl(target, 'service', 'kubelet', 'restart')] }),
+		];
+	}
+	if (talosServiceOf(target) !== 'kubelet') {
+		return [reboot(target)];
+	}
+	return [
+		manual(
+			t('Find the ID of the running container of {0} on {1}. It is the indented line below its pod.', component, name),
+			{
+				calls: [talosctl(target, 'containers', '--kubernetes')],
+			},
+		),
+		manual(t('Restart {0} on {1}: stop its container, and the kubelet starts it again.', component, name), {
+			calls: [talosctl(target, 'restart', '--kubernetes', 'ID')],
+		}),
+	];
+}
+
 /** Makes a server or an agent read its settings and certificates again. */
 export function restartService({ unit }: Rancher, target: Target): ManualStep {
 	return service('restart', unit, target, true);
@@ -63,13 +87,7 @@ export const restart = procedure<[Target], Steps>({
 			? restartPod(target, crictlOf(rancher))
 			: restartService(rancher, target),
 	],
-	talos: (_talos, target) => [
-		target.component === 'kubelet'
-			? manual(t('Restart the kubelet on {0}.', target.name), {
-					calls: [talosctl(target, 'service', 'kubelet', 'restart')],
-				})
-			: reboot(target),
-	],
+	talos: (_talos, target) => restartOnTalos(target),
 	statefulSet({ set }, target) {
 		const { pod } = podOf(set, target);
 		const warning = volumeWarning(set.members);

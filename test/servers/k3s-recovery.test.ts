@@ -44,6 +44,13 @@ describe('The printed recovery of K3s @release', function () {
 		}
 	}
 
+	async function saveSnapshot(value: string): Promise<string> {
+		const file = join(rig.hosts.dir, 'saved.db');
+		await on('s2', `etcdctl put key '${value}'; etcdctl snapshot save /run/saved.db`);
+		writeFileSync(file, Buffer.from(await on('s2', 'base64 /run/saved.db'), 'base64'));
+		return file;
+	}
+
 	async function assertCluster(value: string): Promise<void> {
 		assert.deepEqual(await onAll('etcdctl get key --print-value-only'), Array(3).fill(`${value}\n`));
 		assert.equal((await on('s1', 'etcdctl member list')).match(/started, s\d-.*, false$/gm)?.length, 3);
@@ -92,5 +99,33 @@ describe('The printed recovery of K3s @release', function () {
 		await follow(await plan('snapshot', 'restore', `${file}.zip`));
 		await assertCluster('saved');
 		await on('s2', `test -s ${saved}`);
+	});
+
+	it('does not call a reset complete that K3s gives up with exit code 0, although an earlier one has succeeded', async () => {
+		const { stdout } = await plan('snapshot', 'restore', await saveSnapshot('before the failure'));
+		const steps = stdout.split('\n### ');
+		const reset = steps.findIndex(step => step.includes('Reset the cluster on s1'));
+		const part = (...range: number[]): Printed => ({
+			code: 0,
+			stderr: '',
+			stdout: ['', ...steps.slice(...range)].join('\n### '),
+		});
+		await follow(part(1, reset + 1));
+		await on('s1', 'touch /run/containerd-exits; sleep 1');
+		await assert.rejects(follow(part(reset, reset + 1)), /Shutdown request received/);
+		await on('s1', `test -e ${server}/db/reset-flag; rm /run/containerd-exits`);
+		await follow(part(reset));
+		await assertCluster('before the failure');
+	});
+
+	it('restores the snapshot of an earlier cluster, although the tokens name the CA of the new one', async () => {
+		const file = await saveSnapshot('before the rebuild');
+		await on('s1', `echo 'token: ${k3sToken}' >/etc/rancher/k3s/config.yaml.d/80.yaml`);
+		await rig.reinstall();
+		await on('s2', `echo "token: $(cat ${server}/token)" >/etc/rancher/k3s/config.yaml.d/80.yaml`);
+		await on('s3', `sed -i /K3S_TOKEN/d ${unit}.env`);
+		await follow(await plan('snapshot', 'restore', file));
+		await assertCluster('before the rebuild');
+		assert.deepEqual(await onAll(`find ${server} -name '*.token'`), ['', '', '']);
 	});
 });

@@ -4,7 +4,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse, stringify } from 'yaml';
@@ -23,7 +23,10 @@ const token = textOf(setting('token-file') ?? '') ?? setting('token') ?? textOf(
 const password = token.replace(/^K10.*?::server:/, '');
 const tokenHash = createHash('sha256').update(password);
 const bootstrapKey = `/bootstrap/${tokenHash.digest('hex').slice(0, 12)}`;
-const hasData = existsSync(`${data}/member/wal`);
+/** While this file exists, containerd exits during a reset. */
+const containerdFault = '/run/containerd-exits';
+/** Stands for the certificates that a server gets from the cluster when it joins. */
+const sharedTls = `${root}/../tls-of-cluster`;
 
 function log(level: string, message: string): void {
 	console.error(`time="${new Date().toISOString().slice(0, 19)}Z" level=${level} msg=${JSON.stringify(message)}`);
@@ -67,6 +70,30 @@ function checkToken(host: string): void {
 	if (keys && keys !== bootstrapKey) fatal('bootstrap data already found and encrypted with different token');
 }
 
+/** Each new cluster has another CA. Its hash stands for the encrypted CAs in the data. */
+function readCaHash(host: string): string | undefined {
+	return etcdctl(host, 'get', bootstrapKey, '--print-value-only')?.trim();
+}
+
+/** As in pkg/clientaccess/token.go. */
+function checkCaHash(host: string): void {
+	const [given, actual] = [/^K10(\w+)::/.exec(token)?.[1], readCaHash(host)];
+	if (given && given !== actual) {
+		fatal(`token CA hash does not match the Cluster CA certificate hash: ${given} != ${actual}`);
+	}
+}
+
+/** K3s writes a tombstone when its member is removed. Here, the journal of the last run stands for that file. */
+function moveRemovedData(): void {
+	const started = statSync(`${data}/config`, { throwIfNoEntry: false });
+	const since = `--since=@${Math.floor((started?.mtimeMs ?? 0) / 1000)}`;
+	const found = started && spawnSync('sh', ['-c', `journalctl -u k3s ${since} | grep -q 'member must be removed'`]);
+	if (found?.status === 0) {
+		log('info', 'tombstone file has been detected, removing data dir to rejoin the cluster');
+		renameSync(data, `${data}-backup-${Date.now()}`);
+	}
+}
+
 /** Returns the command of etcd. */
 function writeConfig(name: string, initial: object): string[] {
 	const security = (file: string, ca: string) => ({
@@ -107,6 +134,7 @@ async function join(name: string): Promise<object> {
 	const host = serverHost();
 	const waiting = () => `Waiting to retrieve etcd cluster member list from ${setting('server')}`;
 	const members = await until(() => listMembers(host), waiting);
+	checkCaHash(host);
 	checkToken(host);
 	if (members.some(each => each.name.slice(0, -9) === node)) {
 		fatal('etcd cluster join failed: duplicate node name found, please use a unique name for this node');
@@ -122,6 +150,10 @@ async function join(name: string): Promise<object> {
 
 async function serve(): Promise<void> {
 	rmSync(resetFlag, { force: true });
+	moveRemovedData();
+	const [from, to] = existsSync(tls) ? [tls, sharedTls] : [sharedTls, tls];
+	cpSync(from, to, { recursive: true });
+	const hasData = existsSync(`${data}/member/wal`);
 	const name = textOf(`${data}/name`) ?? newName();
 	if (!hasData && !setting('server') && setting('cluster-init') !== 'true') fatal('This double has no SQLite.');
 	const alone = { 'initial-advertise-peer-urls': peerUrl, 'initial-cluster': `${name}=${peerUrl}` };
@@ -153,8 +185,13 @@ async function afterStart(): Promise<void> {
 		etcdctl('127.0.0.1', 'alarm', 'disarm');
 	}
 	checkToken('127.0.0.1');
-	etcdctl('127.0.0.1', 'put', bootstrapKey, 'salt:encrypted');
-	writeFileSync(`${root}/token`, `K10${'0'.repeat(64)}::server:${password}\n`, { mode: 0o600 });
+	const stored = await until(
+		() => readCaHash('127.0.0.1'),
+		() => 'Waiting for bootstrap data',
+	);
+	const caHash = stored || randomBytes(32).toString('hex');
+	etcdctl('127.0.0.1', 'put', bootstrapKey, caHash);
+	writeFileSync(`${root}/token`, `K10${caHash}::server:${password}\n`, { mode: 0o600 });
 	log('info', 'k3s is up and running');
 	spawnSync('systemd-notify', ['--ready']);
 }
@@ -183,6 +220,11 @@ async function reset(): Promise<void> {
 		if (spawnSync(`${programs}/etcdutl`, restore, { stdio: 'inherit' }).status !== 0) fatal('The restore failed.');
 	}
 	const [program = '', ...flags] = writeConfig(name, { 'force-new-cluster': true });
+	writeFileSync(resetFlag, '');
+	if (existsSync(containerdFault)) {
+		// As in pkg/signals, the exit code is 0.
+		return log('error', 'Shutdown request received: "containerd exited: exit status 1"');
+	}
 	const etcd = spawn(program, flags, { stdio: 'inherit', env: {} });
 	process.once('exit', () => etcd.kill());
 	etcd.once('exit', () => etcd.killed || fatal('etcd exited during the reset'));
@@ -192,7 +234,6 @@ async function reset(): Promise<void> {
 	etcdctl('127.0.0.1', 'member', 'update', own.id, `--peer-urls=${peerUrl}`);
 	etcd.kill();
 	await once(etcd, 'exit');
-	writeFileSync(resetFlag, '');
 	log(
 		'info',
 		'Managed etcd cluster membership has been reset, restart without --cluster-reset flag now. Backup and delete ${datadir}/server/db on each peer etcd server and rejoin the nodes',

@@ -16,7 +16,15 @@ import { replaceMember } from '../../procedures/replace-member.ts';
 import { saveSnapshot } from '../../procedures/restore.ts';
 import type { Target } from '../../procedures/target.ts';
 import { isManaged, productOf, type Managed } from '../../procedures/vendor.ts';
-import { isLive, nameOrId, nameWithId, type ClusterState, type MemberState } from '../cluster-state.ts';
+import {
+	isLive,
+	liveVoters,
+	nameOrId,
+	nameWithId,
+	voters,
+	type ClusterState,
+	type MemberState,
+} from '../cluster-state.ts';
 
 export function installationIn({ installation }: ClusterState): Installation {
 	return installation ?? unknownInstallation;
@@ -69,7 +77,9 @@ export function assertMayRemove(state: ClusterState, member: MemberState): void 
 	if (manager && isLive(member)) {
 		assertOnlyOfNode(state, member);
 		const reason = t('{0} manages the members, and {1} still runs.', nameOf(manager), nameOrId(member));
-		refuse(reason, leaveCluster(manager, targetOf(state, member)));
+		const others = liveVoters(state).filter(({ id }) => id !== member.id);
+		const isVoteNeeded = others.length <= voters(state).length / 2;
+		refuse(reason, leaveCluster(manager, targetOf(state, member), isVoteNeeded));
 	}
 }
 

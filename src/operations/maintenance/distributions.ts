@@ -67,7 +67,10 @@ function proceduresOf(installation: Managed): string[][] {
 		...section(t('Defragment and disarm the NOSPACE alarm'), [resolveAlarm(installation)]),
 		...section(t('Raise the space quota'), setFlags(installation, target, quota), oneAtATime),
 		...section(t('Add a member'), joinCluster(installation)),
-		...section(t('Remove a member that runs'), leaveCluster(installation, target), oneAtATime),
+		...section(t('Remove a member that runs'), leaveCluster(installation, target, false), oneAtATime),
+		...(installation.kind === 'rancher'
+			? section(t('Remove one of only two servers'), leaveCluster(installation, target, true))
+			: []),
 		...section(t('Replace a member'), replaceMember(installation, target), oneAtATime),
 		...section(t('Renew certificates'), renewCertificates(installation, target), oneAtATime),
 		...section(t('Recover from quorum loss'), recover(installation)),

@@ -17,7 +17,7 @@ import {
 	startStep,
 	stopStep,
 } from './rancher-steps.ts';
-import { tokenSteps } from './rancher-token.ts';
+import { newTokenSteps, storedTokenFile, tokenSteps } from './rancher-token.ts';
 import { allUnchanged, readingsOf, unchanged, withSameMember, type Reading } from './readings.ts';
 import { restorableNotes, type RestorableFile } from './restore-plan.ts';
 import { namesOf } from './step-parts.ts';
@@ -134,10 +134,10 @@ function planReset(
 			{ ...resetStep(first, id, file !== undefined), reliesOn: allUnchanged(readings, first.name, 'changes') },
 			startStep(first, true),
 			...servers.filter(server => !hasEtcdRole(server)).map(server => startStep(server, false)),
-			...others.map(server => ({
-				...rejoinStep(server, url ?? '', id, file?.isForeign ?? false),
-				reliesOn: unchanged(readings, server.name, 'changes'),
-			})),
+			...others.flatMap(server => [
+				...(file ? newTokenSteps(first, server) : []),
+				{ ...rejoinStep(server, url ?? '', id, file), reliesOn: unchanged(readings, server.name, 'changes') },
+			]),
 		],
 	};
 }
@@ -175,6 +175,7 @@ function afterwards(
 		t('The steps change no setting for good: each one removes the drop-in that it adds to the unit.'),
 		t('Copies stay on the hosts until you delete them: {0}.', [...kept].join(', ')),
 		t('After the recovery, restart the service on the agents. Their caches can be newer than the data.'),
+		...(restores ? [otherCaNote(first)] : []),
 		...(left.length > 0
 			? [
 					t(
@@ -185,6 +186,14 @@ function afterwards(
 				]
 			: []),
 	];
+}
+
+function otherCaNote(first: Server): string {
+	return t(
+		'The restored data can have other CAs, as after a rebuild. A token that begins with K10 then fails with "token CA hash does not match". In the settings of all servers and agents, replace its part before "::" with that in {0} on {1}, after that server has started.',
+		storedTokenFile(first),
+		first.name,
+	);
 }
 
 /** Replaces the SQLite database of a single server. */
@@ -211,7 +220,10 @@ export function sqlitePlan(
 		t('Replace the data of {0} with the restored data', name),
 		[
 			words('test', '-e', brought),
-			moveAside([database, `${database}-wal`, `${database}-shm`, ...credentialsOf(server)], kept),
+			moveAside(
+				[database, `${database}-wal`, `${database}-shm`, `${database}-journal`, ...credentialsOf(server)],
+				kept,
+			),
 			words('mkdir', '-p', `${dataDir}/server/db`),
 			...(file.sqlite?.wal ? [words('cp', `${brought}-wal`, `${database}-wal`)] : []),
 			words('mv', brought, database),
@@ -227,7 +239,7 @@ export function sqlitePlan(
 		...order,
 		title: t('Restore the SQLite database of {0}', name),
 		losses: [t('All data that was written after the snapshot was saved.')],
-		notes: [...restorableNotes(file), byHandNote()],
+		notes: [...restorableNotes(file), byHandNote(), otherCaNote(server)],
 		steps: [...checks, stopStep(server), place, startStep(server, true)],
 	};
 }

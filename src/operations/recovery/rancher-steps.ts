@@ -3,7 +3,7 @@ import { rancherSetting } from '../../model/rancher.ts';
 import type { Step } from '../plan.ts';
 import { addFlags, byHand, copyAside, dropInOf, moveAside, send, stopCommands, words } from './rancher-scripts.ts';
 import { serverFlag, type Server } from './rancher-server.ts';
-import { storedTokenFile } from './rancher-token.ts';
+import { passwordCommand, storedTokenFile, tokenFileOf } from './rancher-token.ts';
 import type { RestorableFile } from './restore-plan.ts';
 
 /** Where a plan keeps the old data of a server. The snapshots stay in `server/db`. */
@@ -63,14 +63,21 @@ export function bringStep(server: Server, file: RestorableFile, planId: string):
 	);
 }
 
-/** Source: pkg/cli/server/server.go and pkg/etcd/etcd.go of K3s. */
+/** The end of the message of success, in all releases. */
+const resetSuccess = 'restart without --cluster-reset flag now';
+
+/**
+ * Only the log shows success: K3s writes `reset-flag` before it starts etcd, and exits with 0 after any request to shut down.
+ * Source: pkg/cli/server/server.go, pkg/etcd/etcd.go and pkg/signals of K3s.
+ */
 export function resetStep(server: Server, planId: string, restores: boolean): Step {
 	const { name, unit, dataDir } = server;
 	const dropIn = dropInOf(server, 'reset');
 	const resetFlag = `${dataDir}/server/db/reset-flag`;
 	// With S3 in the settings, the path would be looked up in the bucket.
 	const restore = restores ? [`--cluster-reset-restore-path=${broughtTo(server, planId)}`, '--etcd-s3=false'] : [];
-	const flags = [serverFlag(server, ''), '--cluster-reset', ...restore];
+	const toJournal = rancherSetting(server.state.rancher, 'log') === undefined ? [] : ['--alsologtostderr'];
+	const flags = [serverFlag(server, ''), '--cluster-reset', ...restore, ...toJournal];
 	const done = 'The reset is complete.';
 	return byHand(
 		`reset-${name}`,
@@ -78,9 +85,15 @@ export function resetStep(server: Server, planId: string, restores: boolean): St
 		[
 			...(restores ? [] : [copyAside(`${dataDir}/server/db/etcd`, keptOn(server, planId))]),
 			words('rm', '-f', resetFlag),
-			...addFlags(server, dropIn, flags, ['Type=oneshot', 'Restart=no']),
+			...addFlags(server, dropIn, flags, [
+				'Type=oneshot',
+				'Restart=no',
+				'StandardOutput=journal',
+				'StandardError=journal',
+			]),
+			'since=$(date +%s)',
 			`{ ${words('systemctl', 'start', unit)}; code=$?; ${words('rm', dropIn)} && systemctl daemon-reload && [ $code = 0 ]; }`,
-			words('test', '-e', resetFlag),
+			`{ journalctl --sync; ${words('journalctl', '-a', '-u', unit)} --since="@$since"; } | ${words('grep', '-F', resetSuccess)}`,
 			words('echo', done),
 		],
 		[
@@ -98,21 +111,29 @@ export function resetStep(server: Server, planId: string, restores: boolean): St
 	);
 }
 
-/** The drop-in outlasts a reboot and a failed start: without data and without a URL, a server starts an empty cluster. */
-export function rejoinStep(server: Server, url: string, planId: string, hasOtherCas: boolean): Step {
+/**
+ * The drop-in outlasts a reboot and a failed start: without data and without a URL, a server starts an empty cluster. A restored
+ * file can have other CAs than the one whose hash is in the token, so the server then joins with the password alone (K3s:
+ * pkg/clientaccess/token.go).
+ */
+export function rejoinStep(server: Server, url: string, planId: string, restored: RestorableFile | undefined): Step {
 	const { name, unit, dataDir, state } = server;
 	const dropIn = dropInOf(server, 'join');
 	const hasToken = ['token', 'token-file'].some(flag => rancherSetting(state.rancher, flag) !== undefined);
-	const flags = [serverFlag(server, url), ...(hasToken ? [] : [`--token-file=${storedTokenFile(server)}`])];
-	const old = [`${dataDir}/server/db/etcd`, ...(hasOtherCas ? credentialsOf(server) : [])];
+	const passwordFile = restored && `${keptOn(server, planId)}.token`;
+	const tokenFile = passwordFile ?? (hasToken ? undefined : storedTokenFile(server));
+	const flags = [serverFlag(server, url), ...(tokenFile ? [`--token-file=${tokenFile}`] : [])];
+	const old = [`${dataDir}/server/db/etcd`, ...(restored?.isForeign ? credentialsOf(server) : [])];
+	const password = passwordCommand(tokenFileOf(server) ?? storedTokenFile(server));
 	return byHand(
 		`rejoin-${name}`,
 		t('Rejoin {0} to the cluster', name),
 		[
+			...(passwordFile ? [`(umask 077 && ${password} >${words(passwordFile)})`] : []),
 			...addFlags(server, dropIn, flags),
 			moveAside(old, keptOn(server, planId)),
 			words('systemctl', 'start', unit),
-			words('rm', dropIn),
+			words('rm', dropIn, ...(passwordFile ? [passwordFile] : [])),
 			'systemctl daemon-reload',
 		],
 		[

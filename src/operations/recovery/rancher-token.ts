@@ -9,10 +9,14 @@ export function passwordOf(token: string): string {
 	return token.trim().replace(/^K10[^:]*::[^:]*:/, '');
 }
 
+/** Prints the password of the token in a file. */
+export function passwordCommand(path: string): string {
+	return words('sed', '-e', 's/^K10[^:]*::[^:]*://', '-e', 's/[[:space:]]*$//', path);
+}
+
 /** Prints the hash of the token in a file, as `/bootstrap/HASH` has it. */
 export function hashCommand(path: string): string {
-	const password = words('sed', '-e', 's/^K10[^:]*::[^:]*://', '-e', 's/[[:space:]]*$//', path);
-	return `printf %s "$(${password})" | sha256sum | cut -c 1-12`;
+	return `printf %s "$(${passwordCommand(path)})" | sha256sum | cut -c 1-12`;
 }
 
 /** Each start writes the token in use to this file. */
@@ -57,6 +61,13 @@ export function tokenSteps(servers: readonly Server[], hashes: readonly string[]
 		const isKnown = file === undefined || server.tokens.some(({ place }) => place === file);
 		return isKnown ? [] : [...(donor ? [copyStep(donor, server, file)] : []), compareStep(server, file, wanted)];
 	});
+}
+
+/** For a server whose token is only in a setting, so that no command can take the password from it. `first` has started. */
+export function newTokenSteps(first: Server, server: Server): Step[] {
+	const file = storedTokenFile(server);
+	const hasFile = tokenFileOf(server) !== undefined || server.tokens.some(({ place }) => place === file);
+	return hasFile ? [] : [copyStep(first, server, file)];
 }
 
 function copyStep(from: Server, to: Server, file: string): Step {

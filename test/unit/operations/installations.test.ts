@@ -56,6 +56,13 @@ describe('Plans on each installation', () => {
 		assert.throws(() => replaceMemberPlan(stateOf({ installation: k3s, members }), options), /the same node/);
 	});
 
+	it('stop a server before its Node is deleted, or keep it from restarting if its vote is needed', () => {
+		const remove = (size: number) => () =>
+			removeMemberPlan(stateOf({ installation: k3s, members: [0, 1, 2].slice(0, size).map(n => memberOf(n)) }), 'm1');
+		assert.throws(remove(3), /systemctl stop k3s[^]*delete node/);
+		assert.throws(remove(2), /Restart=no[^]*daemon-reload[^]*delete node[^]*systemctl stop k3s/);
+	});
+
 	it('print no procedure that would cost the quorum', () => {
 		const state = stateOf({ installation: k3s, members: [memberOf(0), deadMember(1), memberOf(2)] });
 		assert.throws(() => replace(state), /^ExpectedError: Without m2 \(2a\), the cluster has no quorum/);

@@ -119,19 +119,22 @@ describe('The steps for K3s and RKE2', () => {
 		return typeof plan === 'string' ? plan : plan.steps.map(({ id }) => id);
 	}
 
-	/** The double of systemctl prints the drop-ins at a start, which then runs `onStart`. That of ssh runs its command here. */
+	/** The double of systemctl prints the drop-ins at a start, which then runs `onStart`. That of ssh runs its command here, and that of journalctl prints a file. */
 	function run(plan: Plan | string, id: string, onStart = ':'): { status: number | null; stdout: string } {
 		assert.ok(typeof plan !== 'string', String(plan));
 		const step = plan.steps.find(each => each.id === id);
 		assert.ok(step, `${id} is not in ${stepIds(plan)}`);
 		const doubles = `ssh() { sh -c "$2"; }
+journalctl() { cat ${root}/journal; }
 systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/system/*/*.conf; ${onStart} ;; esac; }`;
 		const script = `${doubles}\n${step.command.replace(/\/(?:etc|run)\/systemd\//g, `${root}$&`)}`;
 		const env = { ...process.env, UNIT: units[id.slice(-2)] };
 		return spawnSync('sh', ['-c', script], { encoding: 'utf8', env });
 	}
 
-	const resets = (): string => `touch ${root}/s2/server/db/reset-flag`;
+	const logs = (message: string): string => `touch ${root}/s2/server/db/reset-flag; echo '${message}' >${root}/journal`;
+	const resets = (): string =>
+		logs('Managed etcd cluster membership has been reset, restart without --cluster-reset flag now.');
 	const startIn = (output: string): string => /^ExecStart=(.+)$/m.exec(output)?.[1]?.replace(/\s+/g, ' ') ?? output;
 	const lostQuorum = async (survivor: Setup = {}, lost: Setup = {}): Promise<Assessed[]> => [
 		await server(1, { store: 'none', ...lost }),
@@ -187,6 +190,37 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 		assert.notEqual(status, 0);
 		assert.doesNotMatch(stdout, /complete/);
 		assert.deepEqual(readdirSync(`${root}/run/systemd/system/k3s.service.d`), []);
+	});
+
+	it('do not call a reset complete that ends with exit code 0 and without the message of success', async () => {
+		const plan = planOf(await lostQuorum(), 'force-new-cluster');
+		const { status, stdout } = run(plan, 'reset-s2', logs('Shutdown request received: containerd exited'));
+		assert.notEqual(status, 0);
+		assert.doesNotMatch(stdout, /complete/);
+	});
+
+	it('get that message from a server that logs to a file', async () => {
+		const plan = planOf(await lostQuorum({ command: 'server --log=/var/log/k3s.log' }), 'force-new-cluster');
+		assert.match(startIn(run(plan, 'reset-s2', resets()).stdout), / --alsologtostderr$/);
+	});
+
+	it('join a restored cluster without the hash of the old CA, and say so for the agents', async () => {
+		const hosts = [await server(1), await server(2, { command: `server --token=${token.trim()}` })];
+		const plan = planOf(hosts, 'restore-snapshot', snapshot);
+		const file = `${root}/s2/server/quorum-plan.token`;
+		const { stdout } = run(plan, 'rejoin-s2', `cat ${file}; ls -l ${file}`);
+		assert.ok(startIn(stdout).endsWith(` --token-file=${file}`), stdout);
+		assert.match(stdout, /^s3cret\n-rw-------/m);
+		assert.ok(!existsSync(file));
+		assert.match(runbook(plan as Plan), /token CA hash does not match.*servers and agents/);
+	});
+
+	it('first give the new token to a server that has its own only in a setting', async () => {
+		const hosts = [await server(1), await server(2, { command: `server --token=${token.trim()}`, stored: '' })];
+		const plan = planOf(hosts, 'restore-snapshot', snapshot);
+		assert.match(String(stepIds(plan)), /start-s1,copy-token-s2,rejoin-s2$/);
+		assert.equal(run(plan, 'copy-token-s2').status, 0);
+		assert.match(run(plan, 'rejoin-s2', `cat ${root}/s2/server/quorum-plan.token`).stdout, /^s3cret$/m);
 	});
 
 	for (const [name, setup, url] of [
@@ -311,6 +345,15 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 		assert.throws(() => demandRecovery(seen), /s1 keeps its data in SQLite.*snapshot restore state\.db/);
 		writeFileSync(`${root}/etcd.db`, backupBytes);
 		await assert.rejects(deliberateRestoreOf(seen, { snapshot: `${root}/etcd.db` }, signal), /in SQLite/);
+	});
+
+	it('refuse a state.db with an open transaction in its rollback journal', async () => {
+		using backup = new KineFile(`${root}/backup/state.db`);
+		backup.put(`/bootstrap/${hash}`, Buffer.from('x'));
+		backup.sql.exec('PRAGMA journal_mode=DELETE; BEGIN');
+		backup.put('/registry/open', Buffer.from('x'));
+		const seen = surveyOf([await server(1, { store: 'sqlite', command: 'server' })]);
+		await assert.rejects(deliberateRestoreOf(seen, { snapshot: backup.path }, signal), /has an open transaction/);
 	});
 
 	it('do not exist for OpenShift and Talos, which have their own procedures', async () => {

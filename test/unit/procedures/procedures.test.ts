@@ -3,8 +3,11 @@ import type { Step } from '../../../src/model/action.ts';
 import { diagnoseNodes } from '../../../src/procedures/diagnose-node.ts';
 import { inWords } from '../../../src/procedures/in-words.ts';
 import type { Installation } from '../../../src/procedures/installation.ts';
+import { leaveCluster } from '../../../src/procedures/join-cluster.ts';
+import { freeSpace } from '../../../src/procedures/member-remedies.ts';
 import { readLog } from '../../../src/procedures/read-log.ts';
 import { recover } from '../../../src/procedures/recover.ts';
+import { renderRemedy } from '../../../src/procedures/remedy.ts';
 import { renewCertificates, renewKubeconfig } from '../../../src/procedures/renew-certificates.ts';
 import { addMember, removeMember, replaceMember } from '../../../src/procedures/replace-member.ts';
 import { restart, start, stop } from '../../../src/procedures/restart.ts';
@@ -24,6 +27,7 @@ function listAll(at: Installation): Step[][] {
 			setFlags(at, target, quota),
 		]),
 		...[stop, addMember, removeMember, replaceMember, renewCertificates, saveSnapshot].map(each => each(at, etcd)),
+		...[false, true].map(isVoteNeeded => leaveCluster(at, etcd, isVoteNeeded)),
 		diagnoseNodes(at, [etcd]),
 		renewKubeconfig(at),
 		restore(at, 'FILE'),
@@ -60,6 +64,28 @@ describe('A procedure', () => {
 			inWords(replaceMember(installations.talos, etcd)),
 			/ copy \/var\/lib\/etcd .*This erases .* reset .*--system-labels-to-wipe=EPHEMERAL`/,
 		);
+	});
+
+	it('reboots a Talos node only for etcd and the container runtime', () => {
+		const textOf = (component: string) => inWords(restart(installations.talos, anyTarget(component)));
+		for (const component of ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'kube-proxy']) {
+			assert.match(textOf(component), / containers --kubernetes`.* restart --kubernetes ID`/);
+			assert.doesNotMatch(textOf(component), /reboot/i);
+		}
+		assert.match(textOf('etcd'), / reboot`/);
+		assert.match(textOf('containerd'), / reboot`/);
+	});
+
+	it('applies a new quota on Talos, and deletes the Node of a member that has left', () => {
+		assert.match(
+			renderRemedy(freeSpace(''), installations.talos),
+			/raise quota-backend-bytes.* reboot`, one node at a time/,
+		);
+		assert.match(inWords(leaveCluster(installations.talos, etcd, false)), / reset .*`kubectl delete node -- NAME`/);
+	});
+
+	it('says when K3s and RKE2 renew a certificate', () => {
+		assert.match(inWords(renewCertificates(installations.rke2, etcd)), /within 120 days \(90 in releases before/);
 	});
 
 	it('deletes no pod whose data would be lost with it', () => {
