@@ -38,7 +38,10 @@ export class OddApiServer {
 		const pki = await makePki(this.dir, { hasRoot: true });
 		const { cert, key } = pki.server;
 		this.#server = tls
-			? createServer({ key: readFileSync(key), cert: readFileSync(cert) }, this.#respond)
+			? createServer(
+					{ key: readFileSync(key), cert: readFileSync(cert), requestCert: true, rejectUnauthorized: false },
+					this.#respond,
+				)
 			: createPlainServer(this.#respond);
 		await this.listen(0);
 		// A server that listens has a port.

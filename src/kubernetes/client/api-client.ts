@@ -133,6 +133,8 @@ export class ApiClient extends ApiReader {
 	readonly #inTurn: ReturnType<typeof turnsOf>;
 	readonly #closed = new AbortController();
 	#agent: Promise<Agent> | undefined;
+	/** The certificate of a credential plugin with which the agent connects. */
+	#agentCertificate: Buffer | undefined;
 	#credential: Promise<OpenIdCredential> | undefined;
 	#renewedAt = -Infinity;
 	#signedInAt = -Infinity;
@@ -312,10 +314,14 @@ export class ApiClient extends ApiReader {
 		return (await this.#tls(signal)).cert;
 	}
 
-	/** Connections with the old client certificate are closed after their current request. */
 	#forgetCredential(): void {
-		void this.#agent?.then(closeIdle, () => undefined);
 		this.#credential = undefined;
+		this.#retireAgent();
+	}
+
+	/** Connections with the old client certificate are closed after their current request. */
+	#retireAgent(): void {
+		void this.#agent?.then(closeIdle, () => undefined);
 		this.#agent = undefined;
 	}
 
@@ -451,7 +457,12 @@ export class ApiClient extends ApiReader {
 		return { ...tls, ...(proxy !== undefined && { dial: dialThrough(proxy, tls) }) };
 	}
 
-	#connections(signal: AbortSignal): Promise<Agent> {
+	async #connections(signal: AbortSignal): Promise<Agent> {
+		const { cert } = await this.#fetchCredential(signal);
+		if (cert && !this.#agentCertificate?.equals(cert)) {
+			this.#agentCertificate = cert;
+			this.#retireAgent();
+		}
 		this.#agent ??= this.#tls(signal).then(tls => {
 			const context = this.server.protocol === 'https:' ? secureContextOf(tls) : undefined;
 			return stagedAgent(

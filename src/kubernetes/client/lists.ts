@@ -18,8 +18,10 @@ const largestPage = 500;
 const firstPage = 100;
 /** More than Kubernetes supports of any kind (150,000 pods). */
 const maxObjects = 500_000;
-/** The API server fills each page except the last. */
-const maxPartialPages = 10;
+/** A page can be short or empty. This limits those that are empty or end with the same object as the page before. */
+const maxIdlePages = 500;
+/** By default, the first continue token expires after this time. */
+const maxListMs = 300_000;
 
 export interface Page {
 	readonly objects: readonly KubeObject[];
@@ -169,22 +171,33 @@ export async function* rawPages(
 ): AsyncGenerator<Readonly<Record<string, unknown>>> {
 	let next: string | undefined;
 	let limit = firstPage;
-	let partialPages = 0;
+	const tokens = new Set<string>();
+	const endsAt = performance.now() + maxListMs;
+	let lastObject: string | undefined;
+	let idlePages = 0;
 	let count = 0;
 	do {
 		const asked = { ...query, limit, ...(next !== undefined && { continue: next }) };
 		const { value, length } = await onePage(client, resource, version, asked, signal);
 		const list = isObject(value) ? value : {};
-		const items = Array.isArray(list['items']) ? list['items'].length : 0;
-		count += items;
-		partialPages += items < limit ? 1 : 0;
-		if (count > maxObjects || partialPages > maxPartialPages) {
-			throw new ExpectedError(t('{0}: the API server returns a list without an end.', resourceInWords(resource)));
-		}
-		yield list;
-		limit = Math.min(largestPage, Math.max(1, Math.floor((pageLength * Math.max(1, items)) / length)));
+		const items: readonly unknown[] = Array.isArray(list['items']) ? list['items'] : [];
 		const token = isObject(list['metadata']) ? list['metadata']['continue'] : undefined;
 		next = typeof token === 'string' && token !== '' ? token : undefined;
+		const last = items.length > 0 ? JSON.stringify(items.at(-1)) : lastObject;
+		idlePages += last === lastObject ? 1 : 0;
+		lastObject = last;
+		count += items.length;
+		if (count > maxObjects || idlePages > maxIdlePages || (next !== undefined && tokens.has(next))) {
+			throw new ExpectedError(t('{0}: the API server returns a list without an end.', resourceInWords(resource)));
+		}
+		if (next !== undefined && performance.now() > endsAt) {
+			throw new ExpectedError(
+				t('{0}: the list did not end within {1} minutes.', resourceInWords(resource), maxListMs / 60_000),
+			);
+		}
+		yield list;
+		tokens.add(next ?? '');
+		limit = Math.min(largestPage, Math.max(1, Math.floor((pageLength * Math.max(1, items.length)) / length)));
 	} while (next !== undefined);
 }
 

@@ -3,12 +3,15 @@ import { createHash } from 'node:crypto';
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
+import { mock } from 'node:test';
+import type { TLSSocket } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import type { LiveCluster } from '../../../../src/app/browse/live-cluster.ts';
 import { apiCalls } from '../../../../src/kubernetes/client/calls.ts';
 import { kubeconfigPaths } from '../../../../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import { kubernetesResources, watchedNames } from '../../../../src/model/kubernetes-resources.ts';
 import { OddApiServer, pause, until, type Answer } from '../../../support/odd-api-server.ts';
+import { makePki } from '../../../support/pki.ts';
 
 const version = apiCalls.page('/version');
 const inTime = () => AbortSignal.timeout(10_000);
@@ -27,6 +30,14 @@ function podList(names: readonly string[], metadata: object = { resourceVersion:
 function refuse(response: ServerResponse, code: number, metadata: object = {}): true {
 	response.writeHead(code).end(JSON.stringify({ kind: 'Status', code, metadata }));
 	return true;
+}
+
+/** Returns a function that advances `performance.now`. */
+function mockClock(): (ms: number) => void {
+	const now = performance.now.bind(performance);
+	let skipped = 0;
+	mock.method(performance, 'now', () => now() + skipped);
+	return ms => void (skipped += ms);
 }
 
 /** A credential plugin that records each run and its cluster information. */
@@ -53,7 +64,10 @@ describe('With an API server that misbehaves', function () {
 	beforeEach(async () => {
 		server = await new OddApiServer().start();
 	});
-	afterEach(() => server.close());
+	afterEach(() => {
+		mock.restoreAll();
+		return server.close();
+	});
 
 	describe('a watch', () => {
 		const oddities: Readonly<Record<string, Answer>> = {
@@ -330,6 +344,27 @@ describe('With an API server that misbehaves', function () {
 		});
 	});
 
+	it('a renewed client certificate of a credential plugin is used at once', async () => {
+		const pki = await makePki(join(server.dir, 'clients'));
+		const file = join(server.dir, 'credential.json');
+		const issue = async (commonName: string): Promise<void> => {
+			const { cert, key } = await pki.issue(commonName, { commonName });
+			const [clientCertificateData, clientKeyData] = [cert, key].map(path => readFileSync(path, 'utf8'));
+			const status = { clientCertificateData, clientKeyData, expirationTimestamp: new Date().toISOString() };
+			writeFileSync(file, JSON.stringify({ status }));
+		};
+		server.answer = ({ socket }, response) =>
+			Boolean(response.end((socket as TLSSocket).getPeerCertificate().subject.CN));
+		const skip = mockClock();
+		await issue('first');
+		const exec = { apiVersion: 'client.authentication.k8s.io/v1', command: 'cat', args: [file] };
+		const { client } = await server.open({ exec });
+		assert.equal((await client.text(version, inTime())).text, 'first');
+		await issue('second');
+		skip(11_000);
+		assert.equal((await client.text(version, inTime())).text, 'second');
+	});
+
 	it('lists are compressed', async () => {
 		server.answer = (request, response, url) => {
 			if (!url.pathname.endsWith('/pods')) return false;
@@ -347,6 +382,41 @@ describe('With an API server that misbehaves', function () {
 			url.pathname.endsWith('/pods') && Boolean(response.end(podList(['a'], { continue: `page-${++page}` })));
 		const { lists } = await server.open();
 		await assert.rejects(lists.all(kubernetesResources.pods, inTime()), /list without an end/);
+	});
+
+	describe('a list in short pages', () => {
+		/** Page N has the pod N, and every third one is empty. */
+		async function listPages(tokenAfter: (page: number) => number | undefined): Promise<number> {
+			server.answer = (_request, response, url) => {
+				if (!url.pathname.endsWith('/pods')) return false;
+				const page = Number(url.searchParams.get('continue') ?? 1);
+				response.end(podList(page % 3 === 0 ? [] : [`pod-${page}`], { continue: tokenAfter(page)?.toString() }));
+				return true;
+			};
+			const { lists } = await server.open();
+			return (await lists.all(kubernetesResources.pods, inTime())).objects.length;
+		}
+
+		it('is read to its end', async () => {
+			assert.equal(await listPages(page => (page < 60 ? page + 1 : undefined)), 40);
+		});
+
+		it('ends at a token that comes again', async () => {
+			await assert.rejects(
+				listPages(page => (page % 4) + 1),
+				/list without an end/,
+			);
+			assert.equal(server.requests.filter(({ url }) => url?.includes('/pods')).length, 5);
+		});
+
+		it('ends at a deadline', async () => {
+			const skip = mockClock();
+			const tokenAfter = (page: number): number => {
+				skip(60_000);
+				return page + 1;
+			};
+			await assert.rejects(listPages(tokenAfter), /did not end within 5 minutes/);
+		});
 	});
 });
 
