@@ -13,7 +13,13 @@ export async function* linesIn(source: AsyncIterable<Uint8Array>): AsyncGenerato
 	let isCut = false;
 	for await (const bytes of piecesOf(source)) {
 		decode ??= decoderOf(bytes);
-		const text = `${rest}${decode(bytes)}`;
+		const piece = decode(bytes);
+		// Otherwise, the beginning of a long line would be copied and searched again for each piece.
+		if (!piece.includes('\n') && !piece.includes('\r') && (isCut || rest.length + piece.length <= longestLine)) {
+			rest = isCut ? '' : rest + piece;
+			continue;
+		}
+		const text = `${rest}${piece}`;
 		end ??= lineEndOf(text);
 		const lines = (end === '\r' ? text.replaceAll('\n', '\r') : text).split(end ?? '\n');
 		rest = lines.pop() ?? '';

@@ -30,6 +30,7 @@ export function parseYaml(text: string, more: ParseOptions & DocumentOptions = {
 	checkText(text);
 	const parsed = parseAllDocuments(text, { ...options, ...more });
 	const documents = Array.isArray(parsed) ? parsed : [];
+	checkStack(documents);
 	checkAliases(text, documents);
 	return documents;
 }
@@ -71,6 +72,7 @@ export function* parseYamlInSteps(
 		}
 	}
 	document.errors.sort((a, b) => a.pos[0] - b.pos[0]);
+	checkStack([document]);
 	checkAliases(text, [document]);
 	return document;
 }
@@ -105,12 +107,23 @@ function* tokensOf(text: string): Generator<void, CST.Token[]> {
 }
 
 function checkText(text: string): void {
-	if (flowDepth(text) > maxDepth || /(?:[-?:][ \t]+){500}/.test(text)) {
-		throw new ExpectedError(t('The YAML is nested deeper than {0} levels.', maxDepth));
+	if (Math.max(flowDepth(text), blockDepth(text)) > maxDepth || /(?:[-?:][ \t]+){500}/.test(text)) {
+		throw tooDeep();
 	}
 	if ((text.match(/[\s,[:]\*\w/g)?.length ?? 0) > maxAliases) {
 		throw new ExpectedError(t('The YAML has more than {0} aliases.', maxAliases));
 	}
+}
+
+/** Brackets inside of deep indentation can exhaust the stack, although each is within the limit. */
+function checkStack(documents: readonly Document[]): void {
+	if (documents.some(({ errors }) => errors.some(({ code }) => code === 'RESOURCE_EXHAUSTION'))) {
+		throw tooDeep();
+	}
+}
+
+function tooDeep(): ExpectedError {
+	return new ExpectedError(t('The YAML is nested deeper than {0} levels.', maxDepth));
 }
 
 function checkAliases(text: string, documents: readonly Document[]): void {
@@ -130,6 +143,25 @@ function flowDepth(text: string): number {
 	for (const [bracket] of text.matchAll(/[[\]{}]/g)) {
 		depth = Math.max(0, depth + (bracket === '[' || bracket === '{' ? 1 : -1));
 		most = Math.max(most, depth);
+	}
+	return most;
+}
+
+/** Each deeper indentation is a level, and so is each dash at the start of a line. Also counts the lines of a block of text. */
+function blockDepth(text: string): number {
+	const columns: number[] = [];
+	let most = 0;
+	for (const [, indent = '', dashes = ''] of text.matchAll(/^( *)(?=[^\s#])((?:[-?:] +){0,500})/gm)) {
+		// A list can have the indentation of its key.
+		const column = indent.length + (dashes === '' ? 0 : 0.5);
+		while ((columns.at(-1) ?? -1) >= column) {
+			columns.pop();
+		}
+		columns.push(column);
+		for (const { 0: dash, index } of dashes.matchAll(/\S +/g)) {
+			columns.push(indent.length + index + dash.length);
+		}
+		most = Math.max(most, columns.length);
 	}
 	return most;
 }

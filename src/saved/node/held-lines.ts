@@ -2,6 +2,9 @@ import { ExpectedError } from '../../base/errors.ts';
 
 type Batches = AsyncIterable<readonly string[]>;
 
+/** A line costs memory however short it is. 256 MiB of YAML from kubectl have fewer. */
+export const maxLines = 10_000_000;
+
 /** The beginning of a text, in memory. Standard input can be read only once. */
 export class HeldLines implements Disposable {
 	readonly lines: string[] = [];
@@ -19,10 +22,10 @@ export class HeldLines implements Disposable {
 		return this.#failure;
 	}
 
-	/** Reads on to this length. Returns whether that is the whole text. */
+	/** Reads on to this length, or to `maxLines`. Returns whether that is the whole text. */
 	async holdUpTo(characters: number): Promise<boolean> {
 		try {
-			while (!this.#isWhole && !this.#failure && this.#characters <= characters) {
+			while (!this.#isWhole && !this.#failure && this.#characters <= characters && this.lines.length <= maxLines) {
 				const next = await this.#rest.next();
 				this.#isWhole = next.done === true;
 				for (const line of next.done ? [] : next.value) {

@@ -15,7 +15,7 @@ import { describeUnread, isEmpty, looksLikeObjects, readingObjects } from '../ob
 import { hasClusterData, readLines } from '../read-lines.ts';
 import type { LogOwner, Saved, SavedText } from '../saved.ts';
 import { findContainerLogs } from '../text/container-logs.ts';
-import { HeldLines } from './held-lines.ts';
+import { HeldLines, maxLines } from './held-lines.ts';
 import type { ListedFile, Reading } from './list-files.ts';
 
 export interface PlacedReading extends Reading {
@@ -157,7 +157,9 @@ export async function readHeld(file: ListedFile, held: HeldLines, reading: Place
 	return (await held.holdUpTo(maxCharacters)) ? read() : whyNotHeld(path, held);
 }
 
-function whyNotHeld(path: string, { failure }: HeldLines): Partial<Saved> {
-	const tooLarge = t('Cannot read file {0}: {1}', path, t('larger than {0}', formatBytes(maxCharacters)));
+function whyNotHeld(path: string, { failure, lines }: HeldLines): Partial<Saved> {
+	const limit =
+		lines.length > maxLines ? t('more than {0} lines', maxLines) : t('larger than {0}', formatBytes(maxCharacters));
+	const tooLarge = t('Cannot read file {0}: {1}', path, limit);
 	return { skipped: [failure?.message ?? tooLarge] };
 }

@@ -25,3 +25,6 @@ export function createLineCounter(text: string): (offset: number) => number {
 		return line;
 	};
 }
+
+/** More than Kubernetes supports of any kind. */
+export const maxItems = 500_000;

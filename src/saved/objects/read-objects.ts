@@ -5,7 +5,7 @@ import { joinSaved, type Origin, type Saved, type SavedFile, type SavedObject } 
 import { findApiVersion } from './kinds.ts';
 import { findListings } from './list-scope.ts';
 import { parseFields } from './parse-object.ts';
-import { createLineCounter, type SplitDocument } from './piece.ts';
+import { createLineCounter, maxItems, type SplitDocument } from './piece.ts';
 import { readItem, type DefaultType } from './read-item.ts';
 import { isJson, splitJson } from './split-json.ts';
 import { splitYaml } from './split-yaml.ts';
@@ -64,6 +64,11 @@ function* readingList(
 	hint: ObjectsHint,
 ): Generator<void, Partial<Saved>> {
 	const origin = originOf(rest.start);
+	if (items.length > maxItems) {
+		return {
+			skipped: [t('{0}:{1}: this list has more than {2} items, and was not read.', origin.file, origin.line, maxItems)],
+		};
+	}
 	// Safe because the fields were parsed from YAML or JSON, and have no null.
 	const list = parseFields(rest.text, format) as Json | undefined;
 	const listed = /^(\w+)List$/.exec(textOf(list, 'kind') ?? '')?.[1];

@@ -1,4 +1,4 @@
-import type { Piece, SplitDocument } from './piece.ts';
+import { maxItems, type Piece, type SplitDocument } from './piece.ts';
 
 /** The lines from one key at the start of a line to the next. Without a key: the lines before the first one. */
 interface Block {
@@ -77,7 +77,13 @@ function isEndWhole(items: readonly Piece[], others: readonly Block[]): boolean 
 function splitItems(text: string, { key, start, end }: Block): Piece[] {
 	const own = text.slice(start, end);
 	const indent = key === undefined ? '' : (/^( {0,8})- /m.exec(own)?.[1] ?? '');
-	const starts = Array.from(own.matchAll(new RegExp(`^${indent}- `, 'gm')), ({ index }) => index);
+	const starts: number[] = [];
+	for (const { index } of own.matchAll(new RegExp(`^${indent}- `, 'gm'))) {
+		// It is refused also if its last item is dropped as cut.
+		if (starts.push(index) > maxItems + 1) {
+			break;
+		}
+	}
 	return starts.map((at, index) => ({
 		start: start + at,
 		get text() {

@@ -30,6 +30,16 @@ const linesOf = async (...chunks: Uint8Array[]) => (await Array.fromAsync(linesI
 describe('The text of a file', () => {
 	const text = '# Größe für München\nname: a\n\nsize: 1\n';
 
+	it('has a very long line only up to its limit, and the lines around it whole', async () => {
+		for (const end of ['\n', '\r\n', '\r']) {
+			const lines = await linesOf(Buffer.from(['a'.repeat(5_000_000), 'b'.repeat(100_000), 'c'].join(end)));
+			assert.deepEqual(
+				lines.map(({ length }) => length),
+				[1024 * 1024 + 32 * 1024, 100_000, 1],
+			);
+		}
+	});
+
 	it('is the same in each encoding and with each line end, as a whole and as a stream', async () => {
 		for (const { name, saved } of forms) {
 			const bytes = saved(text);
