@@ -301,6 +301,7 @@ export type CheckId =
 	| 'disk/sqlite-compaction-behind'
 	| 'disk/sqlite-damaged'
 	| 'disk/sqlite-large'
+	| 'disk/sqlite-open-journal'
 	| 'disk/sqlite-wal-large'
 	| 'disk/sqlite-without-wal'
 	| 'disk/uncommitted-entries'

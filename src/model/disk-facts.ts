@@ -114,6 +114,8 @@ const storedSqlite = v.object({
 	...sqliteShape.entries,
 	/** It is in WAL mode, and has no WAL. */
 	lacksWal: flag,
+	/** Its rollback journal has a transaction that is not committed. */
+	hasOpenJournal: v.exactOptional(flag),
 	/** SQLite overwrote pages while the structure was checked, so damages can be missing. */
 	isMixed: flag,
 	tokenHashes: v.exactOptional(texts),

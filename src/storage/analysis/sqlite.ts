@@ -39,3 +39,7 @@ export function describeMissingWal(path: string): string {
 		path,
 	);
 }
+
+export function describeOpenJournal(path: string): string {
+	return t('{0}-journal has an open transaction, so {0} can show changes that were never committed.', path);
+}

@@ -23,6 +23,7 @@ export { default as snapshotWithoutHash } from './snapshot-without-hash.ts';
 export { default as sqliteCompactionBehind } from './sqlite-compaction-behind.ts';
 export { default as sqliteDamaged } from './sqlite-damaged.ts';
 export { default as sqliteLarge } from './sqlite-large.ts';
+export { default as sqliteOpenJournal } from './sqlite-open-journal.ts';
 export { default as sqliteWalLarge } from './sqlite-wal-large.ts';
 export { default as sqliteWithoutWal } from './sqlite-without-wal.ts';
 export { default as uncommittedEntries } from './uncommitted-entries.ts';

@@ -2,6 +2,7 @@ import { finish } from '../../base/node/yielding.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import { keyStatistics } from '../format/key-statistics.ts';
 import { checkSqlite } from '../format/sqlite/sqlite-check.ts';
+import { hasOpenJournal } from '../node/sqlite-files.ts';
 import { keySpaceOf, tokenHashesOf } from './stored-database.ts';
 import type { Target } from './target.ts';
 
@@ -26,6 +27,7 @@ export async function sqliteDiskOf(target: Target, signal: AbortSignal): Promise
 			revision: store.newestRevision(),
 			compactRevision: store.compactRevision(),
 			lacksWal: file.lacksWal,
+			...(hasOpenJournal(target.databasePath) && { hasOpenJournal: true }),
 			isMixed: target.isMixed,
 			...tokenHashesOf(statistics),
 			keySpace: keySpaceOf(statistics),

@@ -1,11 +1,11 @@
 import { findEtcdFiles, plainNameOf, type EtcdFiles } from '../node/data-directory.ts';
 import { openFile, type OpenFile } from '../node/reader.ts';
-import { findSqliteWal, isSqliteFile } from '../node/sqlite-files.ts';
+import { findSqliteWal, hasOpenJournal, isSqliteFile } from '../node/sqlite-files.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { atOnce } from '../../base/at-once.ts';
 import { finish } from '../../base/node/yielding.ts';
-import { describeMissingWal } from '../analysis/sqlite.ts';
+import { describeMissingWal, describeOpenJournal } from '../analysis/sqlite.ts';
 import type { ReadingOptions } from '../format/bbolt/bbolt-page.ts';
 import { DamageLog, type Damage } from '../format/damage.ts';
 import { openDatabase, type Database } from '../format/database.ts';
@@ -220,6 +220,9 @@ export class Target {
 		}
 		if (lacksWal && !this.notes.includes(describeMissingWal(path))) {
 			this.notes.push(describeMissingWal(path));
+		}
+		if (this.#kine && !this.notes.includes(describeOpenJournal(path)) && hasOpenJournal(path)) {
+			this.notes.push(describeOpenJournal(path));
 		}
 	}
 

@@ -60,7 +60,7 @@ function isStore(path: string): boolean {
 		return path.endsWith('state.db');
 	}
 	const isZipped = zippedSnapshot.test(path) && packingOf(head) === 'zip';
-	return isDatabase(head) || isZipped || (isOfKine(path, head) && !path.endsWith('-wal'));
+	return isDatabase(head) || isZipped || (isOfKine(path, head) && !/-(?:wal|journal)$/.test(path));
 }
 
 /** False if it is not visible. */

@@ -1,10 +1,12 @@
 import { lstatSync, realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import { storedPathOf } from '../../base/node/archive/unpacked-files.ts';
+import { readHead } from '../../base/node/read-file.ts';
 import { isDatabase, isSqlite } from '../../base/packed-form.ts';
 import type { Reader } from '../format/reader.ts';
 
 const headBytes = 32;
+const journalHeaderBytes = 28;
 
 /** A `state.db` whose header is damaged still counts. */
 export function isSqliteFile(path: string, file: Reader): boolean {
@@ -12,24 +14,39 @@ export function isSqliteFile(path: string, file: Reader): boolean {
 	return isSqlite(head) || (basename(path) === 'state.db' && head.length > 0 && !isDatabase(head));
 }
 
-/** Whether a file is the database of K3s or its WAL, and not another SQLite database. The first page has the schema. */
+/** Whether a file is the database of K3s, its WAL or its journal, and not another SQLite database. The first page has the schema. */
 export function isOfKine(name: string, head: Uint8Array): boolean {
 	const isNamed = basename(name).startsWith('state.db');
 	const bytes = Buffer.from(head.buffer, head.byteOffset, head.length);
 	const isWal = name.endsWith('-wal') && (isNamed || /^377f068[23]/.test(bytes.toString('hex', 0, 4)));
-	return isWal || (isSqlite(head) && (isNamed || bytes.includes('CREATE TABLE kine')));
+	return (
+		isWal ||
+		(isNamed && name.endsWith('-journal')) ||
+		(isSqlite(head) && (isNamed || bytes.includes('CREATE TABLE kine')))
+	);
 }
 
-/** The database that a `-wal` or `-shm` file belongs to; any other path is unchanged. */
+/** The database that a `-wal`, `-shm` or `-journal` file belongs to; any other path is unchanged. */
 export function sqliteDatabaseOf(path: string): string {
-	return path.replace(/(\.(?:db|sqlite3?)(?:\.\w+)?)-(?:wal|shm)$/, '$1');
+	return path.replace(/(\.(?:db|sqlite3?)(?:\.\w+)?)-(?:wal|shm|journal)$/, '$1');
+}
+
+export function findSqliteWal(database: string): string | undefined {
+	return findBeside(database, '-wal');
+}
+
+/** To commit, SQLite deletes or empties the rollback journal, or fills its header with zeros. */
+export function hasOpenJournal(database: string): boolean {
+	const journal = findBeside(database, '-journal');
+	const head = journal === undefined ? undefined : readHead(storedPathOf(journal));
+	return head?.subarray(0, journalHeaderBytes).some(byte => byte !== 0) ?? false;
 }
 
 /** Beside the database, or beside the file that it links to, where SQLite keeps it. */
-export function findSqliteWal(database: string): string | undefined {
+function findBeside(database: string, suffix: string): string | undefined {
 	const stored = storedPathOf(database);
 	const isLink = lstatSync(stored, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-	const path = `${isLink ? realpathSync(stored) : database}-wal`;
+	const path = `${isLink ? realpathSync(stored) : database}${suffix}`;
 	// Of a compressed file, only the content is unpacked.
 	const isBeside = stored === database || storedPathOf(path) !== path;
 	return isBeside && lstatSync(storedPathOf(path), { throwIfNoEntry: false }) ? path : undefined;

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { gzipSync } from 'node:zlib';
 import { serveBackup } from '../../../src/backup/node/serve-backup.ts';
 import { openDatabase } from '../../../src/storage/format/database.ts';
@@ -80,6 +81,29 @@ describe('state.db as a backup', () => {
 			assert.match((await quorum('inspect', path)).stdout, /^revision: +136$/m, path);
 			assert.match((await quorum('history', path, 'cm', 'kube-system/coredns')).stdout, /deleted/, path);
 		}
+	});
+
+	it('warns about an open transaction in a rollback journal, until it is rolled back or committed', async () => {
+		using file = new KineFile(join(dir, 'journaled', 'state.db'));
+		file.sql.exec('PRAGMA journal_mode=PERSIST; PRAGMA cache_size=1; BEGIN');
+		for (let number = 0; number < 50; number++) file.put(`/registry/open/${number}`, Buffer.alloc(4000));
+		const copy = file.copyTo(join(dir, 'open', 'state.db'), ['', '-journal']);
+		execFileSync('tar', ['-czf', 'open.tgz', 'open'], { cwd: dir });
+		const warning = /state\.db-journal\s+has\s+an\s+open\s+transaction/;
+		const printed = async (...args: string[]): Promise<string> => {
+			const { stdout, stderr } = await quorum('inspect', ...args);
+			return stdout + stderr;
+		};
+		for (const args of [['open'], ['open.tgz'], [copy, 'check'], [copy, 'keys']]) {
+			assert.match(await printed(...args), warning, args.join(' '));
+		}
+		assert.equal((await quorum('inspect', copy, '--fail-on', 'warning')).code, 1);
+
+		using repaired = new DatabaseSync(copy);
+		repaired.exec('PRAGMA quick_check');
+		assert.doesNotMatch(await printed(copy, 'keys'), /transaction|registry\/open/);
+		file.sql.exec('COMMIT');
+		assert.doesNotMatch(await printed(file.path, 'check'), warning);
 	});
 
 	it('says that it may be old without its WAL', async () => {

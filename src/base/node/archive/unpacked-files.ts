@@ -53,9 +53,9 @@ export function leadsTo(inner: string): (name: string) => boolean {
 	return name => isPartOf(inner, name) || inner.startsWith(`${name}/`);
 }
 
-/** The WAL of a SQLite database is a part of it. */
+/** The WAL and the journal of a SQLite database are parts of it. */
 function isPartOf(inner: string, name: string): boolean {
-	return inner === '' || `${name}/`.startsWith(`${inner}/`) || name === `${inner}-wal`;
+	return inner === '' || `${name}/`.startsWith(`${inner}/`) || name === `${inner}-wal` || name === `${inner}-journal`;
 }
 
 /** Unpacks the wanted files into a private folder. Nothing is left if it throws. */

@@ -2,6 +2,9 @@ import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { RestorableFile } from '../../recovery/restore-plan.ts';
+import { ExpectedError } from '../../../base/errors.ts';
+import { t } from '../../../base/localize.ts';
+import { describeOpenJournal } from '../../../storage/analysis/sqlite.ts';
 import { streamFile } from '../../../base/node/read-file.ts';
 import { isSameCluster, type ClusterIdentity } from '../../../storage/analysis/cluster-identity.ts';
 import { authOf, membersOf } from '../../../storage/format/cluster-buckets.ts';
@@ -60,6 +63,11 @@ export async function verifiedFile(
 
 async function verifiedSqlite(opened: EtcdPath, target: Target, signal: AbortSignal): Promise<RestorableFile> {
 	const { sqlite } = await sqliteDiskOf(target, signal);
+	if (sqlite?.hasOpenJournal) {
+		throw new ExpectedError(
+			`${describeOpenJournal(target.databasePath)} ${t('Run `quorum inspect` on it for the steps.')}`,
+		);
+	}
 	demandUndamaged(target);
 	const { sizeBytes = 0, revision = 0, keySpace, tokenHashes, lacksWal = false } = sqlite ?? {};
 	const wal = findSqliteWal(target.databasePath);

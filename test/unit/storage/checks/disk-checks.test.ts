@@ -59,6 +59,12 @@ const cases: readonly Case[] = [
 	{ check: 'sqlite-large', disks: sqlite({ sizeBytes: 2 ** 31 }), severity: 'warning', message: /grown to 2 GiB/ },
 	{ check: 'sqlite-wal-large', disks: sqlite({ walBytes: 2 ** 30 }), severity: 'warning', message: /grown to 1 GiB/ },
 	{ check: 'sqlite-without-wal', disks: sqlite({ lacksWal: true }), severity: 'info', message: /without its WAL/ },
+	{
+		check: 'sqlite-open-journal',
+		disks: sqlite({ hasOpenJournal: true }),
+		severity: 'warning',
+		message: /never committed/,
+	},
 	{ check: 'sqlite-damaged', disks: sqlite({}, damagesOf(onPage)), severity: 'error', message: /page 3.*Out of order/ },
 	{
 		check: 'sqlite-compaction-behind',
