@@ -116,12 +116,13 @@ async function showProved(judged: Promise<Run>, host: Host): Promise<void> {
 	}
 }
 
-/** Facts that causes also use, unless only some checks were chosen. */
+/** Facts that causes also use, or, if only some checks were chosen, those that show the installation for the steps. */
 async function factsOfCauses(asking: readonly Check[], probes: Partial<Probes>): Promise<FactName[]> {
 	const isWhole = checks.every(check => asking.includes(check));
 	const all = probes.pods ? (await import('./checks-for.ts')).allCauses : causes;
 	const names = all.flatMap(({ needs, uses = [] }) => [...needs, ...uses]);
-	return isWhole ? names.filter(name => probes[name]) : [];
+	const ofInstallation: FactName[] = probes.pods ? [] : ['certificates', 'ownCertificates'];
+	return (isWhole ? names : ofInstallation).filter(name => probes[name]);
 }
 
 /** Data is only hashed if the check `etcd/data-differs` is enabled. */

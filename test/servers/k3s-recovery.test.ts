@@ -124,7 +124,10 @@ describe('The printed recovery of K3s @release', function () {
 		await rig.reinstall();
 		await on('s2', `echo "token: $(cat ${server}/token)" >/etc/rancher/k3s/config.yaml.d/80.yaml`);
 		await on('s3', `sed -i /K3S_TOKEN/d ${unit}.env`);
-		await follow(await plan('snapshot', 'restore', file));
+		const printed = await plan('snapshot', 'restore', file);
+		// The members of the earlier cluster are gone, so the step by hand that keeps them stopped is done.
+		const steps = printed.stdout.split('\n### ').filter(step => !step.includes('Make sure that etcd cannot start on'));
+		await follow({ ...printed, stdout: steps.join('\n### ') });
 		await assertCluster('before the rebuild');
 		assert.deepEqual(await onAll(`find ${server} -name '*.token'`), ['', '', '']);
 	});

@@ -78,7 +78,13 @@ describe('Real etcd with --peer-auto-tls', () => {
 		const { dir, ca, client } = cluster.pki ?? assert.fail();
 		await cluster.member(2).stop();
 		const tls = [`--cacert=${ca.cert}`, `--cert=${client.cert}`, `--key=${client.key}`];
-		const asked = ['--check=etcd/member-unreachable', '--window=0', '--format=json', '--record=recording.json'];
+		const asked = [
+			'--check=etcd/member-unreachable',
+			'--check=etcd/peer-url-unusable',
+			'--window=0',
+			'--format=json',
+			'--record=recording.json',
+		];
 		const { stdout } = await runInProcess(
 			['diagnose', `--endpoints=${cluster.endpoints.join()}`, ...tls, ...asked],
 			dir,
