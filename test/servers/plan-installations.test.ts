@@ -58,7 +58,7 @@ describe('Real etcd with the CA and the names of K3s or RKE2, and without Nodes'
 		// With named checks, it does not go on to read this machine.
 		const { stdout } = await run('diagnose', '--check=etcd/member-unreachable', '--format=json');
 		const causes = JSON.stringify(JSON.parse(stdout).causes);
-		assert.match(causes, /K3s or RKE2.*k3s kubectl delete node --ignore-not-found -- s3/);
+		assert.match(causes, /K3s or RKE2.*systemctl start --no-block k3s/);
 		assert.doesNotMatch(causes, /member (?:add|replace)/);
 	});
 });
