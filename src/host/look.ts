@@ -1,8 +1,9 @@
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
-import { explainLog } from '../logs/explain.ts';
+import { explainLog, type LogReason } from '../logs/explain.ts';
 import type { HostState } from '../model/host.ts';
+import type { LoggedDataFault } from '../storage/analysis/start-obstacles.ts';
 import type { EtcdSetup } from './etcd-setup.ts';
 import { findEtcd, processesOf, type EtcdHints, type FoundEtcd } from './find-etcd.ts';
 import type { HostFacts } from './host-facts.ts';
@@ -37,6 +38,8 @@ export interface HostLook extends Omit<EtcdSetup, 'forcesNewCluster'> {
 	readonly hasApiServer: boolean;
 	/** The line at the end of its log that says why etcd has exited, if it is a known reason. */
 	readonly exit?: { readonly because: string; readonly line: string } | undefined;
+	/** Set if that reason is its data. */
+	readonly loggedFault?: LoggedDataFault | undefined;
 	/** Also on a node without etcd. Undefined for kubeadm and for etcd alone. */
 	readonly distribution?: ReturnType<typeof distributionOf>;
 	/** Only with K3s and RKE2, whose steps depend on their settings. It is masked, and has no logs, probes or disks. */
@@ -80,7 +83,15 @@ export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
 				({ subject, text }) => subject.endsWith('/kube-apiserver.yaml') || /image"?:.*kube-apiserver/.test(text),
 			),
 		exit: exit && { because: exit.because, line: wholeMessage(exit.line) },
+		loggedFault: exit && toDataFault(exit),
 	};
+}
+
+/** With these, etcd has read its files, and only its peers disagree. */
+const rejections: readonly string[] = ['etcd-data-lost', 'etcd-old-data', 'etcd-data-differs'];
+
+function toDataFault({ id, because, needsReplacement }: LogReason): LoggedDataFault | undefined {
+	return needsReplacement ? { kind: rejections.includes(id) ? 'rejected' : 'damaged', because } : undefined;
 }
 
 function supervisorFactsOf(facts: HostFacts, found: FoundEtcd): Partial<HostLook> {
@@ -119,10 +130,14 @@ function placesThatForce(found: FoundEtcd): string[] {
 	return [...new Set(pods.filter(pod => pod.forcesNewCluster).map(pod => pod.configFile ?? pod.manifest.path))];
 }
 
+/** A member that waits for quorum is never ready, but logs "starting etcd server" when it has loaded its data. */
+const startedOrStopped =
+	/ready to serve client requests|received signal; shutting down|"starting etcd server"|\| etcdserver: starting server\.\.\./;
+
 /** Fatal lines since the last successful start or clean stop. */
 function fatalLinesIn(log: string): string[] {
 	const lines = withoutSecretsIn(log).split('\n');
-	const last = lines.findLastIndex(line => /ready to serve client requests|received signal; shutting down/.test(line));
+	const last = lines.findLastIndex(line => startedOrStopped.test(line));
 	return lines
 		.slice(last + 1)
 		.filter(line => /"level":"(?:fatal|panic)"| C \| |panic: |flag provided but|failed to verify flags/.test(line));

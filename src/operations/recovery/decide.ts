@@ -1,4 +1,5 @@
 import {
+	canStart,
 	compareDisks,
 	isOfOtherCluster,
 	type DiskComparison,
@@ -66,7 +67,7 @@ type WithDisk = Assessed & { readonly disk: MemberDisk };
 /** Determines the recovery options. Does no I/O and does not choose one. */
 export function decide(assessments: readonly Assessment[]): Decision {
 	const withDisk = assessments.filter(isAssessed).filter((each): each is WithDisk => each.disk !== undefined);
-	const comparison = compareDisks(withDisk.map(({ disk }) => disk));
+	const comparison = compareDisks(withDisk.map(({ disk, look }) => ({ ...disk, loggedFault: look?.loggedFault })));
 	const hostOf = (rank: RankedDisk) => withDisk.find(({ disk }) => disk.document === rank.document)?.host.name ?? '';
 	const ranking = comparison.ranked.map(rank => ({ host: hostOf(rank), rank }));
 	const sound = ranking.find(each => isUsable(each, comparison));
@@ -173,7 +174,7 @@ function waysOf(
 		return [restore];
 	}
 	const needed = quorumOf(voters);
-	const startable = sound.filter(({ host }) => !isCut(seen, host) && !isFolder(seen, host));
+	const startable = sound.filter(({ host, rank }) => canStart(rank) && !isFolder(seen, host));
 	const running = new Set([
 		...idsOf(startable.filter(({ host }) => seen.some(each => each.host.name === host && isRunning(each)))),
 		...members
@@ -185,13 +186,18 @@ function waysOf(
 		kind: 'force-new-cluster',
 		from: best.host,
 		reasons: [
-			t('{0} of {1} voters have usable files, {2} are required.', idsOf(sound).size, voters, needed),
+			t(
+				'{0} of {1} voters have usable files, {2} are required.',
+				idsOf(sound.filter(({ rank }) => canStart(rank))).size,
+				voters,
+				needed,
+			),
 			t('{0} has the latest data: committed up to entry {1}.', best.host, best.rank.committed ?? 0),
 		],
 		losses: [
 			...(comparison.hasMajority ? unreached : []),
 			...otherDatabaseLosses(seen),
-			...(isCut(seen, best.host)
+			...(best.rank.onlyAlone?.some(({ kind }) => kind === 'log-cut')
 				? [t('Entries after the end of the log of {0}, which is truncated. Their number is not known.', best.host)]
 				: []),
 			...lossesOfForce(best, { ranking, comparison, seen, discarded }),
@@ -285,11 +291,6 @@ function isRunning({ look }: Assessed): boolean {
 function isUsable({ rank }: HostRank, { members }: DiskComparison): boolean {
 	const isOutsider = rank.memberId !== undefined && !members.some(({ id }) => id === rank.memberId);
 	return rank.obstacles.length === 0 && !isOutsider;
-}
-
-/** The member would vote although it has lost committed entries. */
-function isCut(seen: readonly Assessed[], name: string): boolean {
-	return seen.some(({ host, disk }) => host.name === name && disk?.damages.kept.some(damage => damage.isCut));
 }
 
 function isFolder(seen: readonly Assessed[], name: string): boolean {

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { stillSaved } from '../premises.ts';
+import { canStart } from '../../storage/analysis/disk-comparison.ts';
 import type { Plan, PlanAccess, PlanCluster, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
@@ -196,9 +197,7 @@ export function planRestore(
 }
 
 export function isSound(name: string, { ranking }: Decision): boolean {
-	return ranking.some(
-		({ host, rank }) => host === name && rank.obstacles.every(({ kind }) => kind === 'being-written'),
-	);
+	return ranking.some(({ host, rank }) => host === name && canStart(rank));
 }
 
 function afterwards(left: readonly LeftOut[], hosts: readonly ActHost[]): string[] {

@@ -133,6 +133,7 @@ function diskLines(assessment: Assessed, { ranking }: Decision): string[] {
 			rank.revision ?? '?',
 		),
 		...rank.obstacles.map(({ message }) => t('Cannot be used for recovery: {0}', message)),
+		...(rank.onlyAlone ?? []).map(({ message }) => t('Cannot be started with the other members: {0}', message)),
 	];
 }
 

@@ -19,8 +19,9 @@ export function unusedMembers(
 			const data = dataStateOf(each);
 			return [t('{0} is not used: {1}', name, data.kind === 'unknown' ? data.reason : t('it has no etcd data.'))];
 		}
-		if (rank.obstacles.length > 0) {
-			return [t('{0} is not used: {1}', name, rank.obstacles.map(({ message }) => message).join(' '))];
+		const obstacles = [...rank.obstacles, ...(kind === 'start' ? (rank.onlyAlone ?? []) : [])];
+		if (obstacles.length > 0) {
+			return [t('{0} is not used: {1}', name, obstacles.map(({ message }) => message).join(' '))];
 		}
 		if (kind === 'restore-snapshot') {
 			return [t('{0} has usable data (revision {1}). The snapshot replaces it.', name, rank.revision ?? '?')];

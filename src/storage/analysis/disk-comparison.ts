@@ -2,6 +2,7 @@ import type { MemberDisk, StoredDatabase } from '../../model/disk-facts.ts';
 import type { DocumentId, Member } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { identityOf, type ClusterIdentity } from './cluster-identity.ts';
+import { findStartObstacles, type LoggedDisk, type StartObstacle } from './start-obstacles.ts';
 
 /** Why a cluster should not be recovered from a member's files. */
 export interface Obstacle {
@@ -13,11 +14,8 @@ export interface Obstacle {
 		| 'members-unknown'
 		| 'not-a-voter'
 		| 'corrupt'
-		| 'damaged'
-		| 'no-database'
-		| 'no-log'
-		| 'log-incomplete'
-		| 'being-written';
+		| 'being-written'
+		| StartObstacle['kind'];
 	readonly message: string;
 }
 
@@ -42,6 +40,8 @@ export interface RankedDisk {
 	readonly behind: number;
 	/** Empty if a cluster can be recovered from these files. */
 	readonly obstacles: readonly Obstacle[];
+	/** Why the member must not start among the others, although a new cluster can start from its files. */
+	readonly onlyAlone?: readonly Obstacle[];
 }
 
 export interface DiskComparison {
@@ -63,7 +63,7 @@ export interface DiskComparison {
 }
 
 /** Ranks the files of several members as a source for a recovery. Does no I/O. */
-export function compareDisks(disks: readonly MemberDisk[]): DiskComparison {
+export function compareDisks(disks: readonly LoggedDisk[]): DiskComparison {
 	const clusterId = mostFrequent(disks.map(disk => disk.clusterId).filter(id => id !== undefined));
 	const sameId = disks.filter(disk => isOf(disk, clusterId));
 	const newClusters = sameId.filter(disk => isNewCluster(disk, sameId));
@@ -90,6 +90,11 @@ export function compareDisks(disks: readonly MemberDisk[]): DiskComparison {
 /** Whether its log has other entries than that of the cluster. */
 export function isOfOtherCluster({ obstacles }: RankedDisk): boolean {
 	return obstacles.some(({ kind }) => kind === 'other-cluster' || kind === 'new-cluster');
+}
+
+/** Whether the member can start with its files as a voter of this cluster. One that is being written runs already. */
+export function canStart({ obstacles, onlyAlone = [] }: RankedDisk): boolean {
+	return onlyAlone.length === 0 && obstacles.every(({ kind }) => kind === 'being-written');
 }
 
 export function committedOf({ log, database }: MemberDisk): number | undefined {
@@ -120,9 +125,11 @@ function isNewCluster(disk: MemberDisk, others: readonly MemberDisk[]): boolean 
 	});
 }
 
-function rank(disk: MemberDisk, clusterId: string | undefined, furthest: number, isNew: boolean): RankedDisk {
+function rank(disk: LoggedDisk, clusterId: string | undefined, furthest: number, isNew: boolean): RankedDisk {
 	const { document, memberId, memberName, log, database } = disk;
 	const committed = committedOf(disk);
+	const atStart = findStartObstacles(disk);
+	const onlyAlone = atStart.filter(({ kind }) => kind === 'log-cut' || kind === 'rejected');
 	return {
 		document,
 		...(memberId !== undefined && { memberId }),
@@ -139,7 +146,9 @@ function rank(disk: MemberDisk, clusterId: string | undefined, furthest: number,
 				? [{ kind: 'new-cluster' as const, message: t('The member lost its data and started a new, empty cluster.') }]
 				: []),
 			...obstaclesOf(disk, clusterId),
+			...atStart.filter(each => !onlyAlone.includes(each)),
 		],
+		...(onlyAlone.length > 0 && { onlyAlone }),
 	};
 }
 
@@ -151,12 +160,6 @@ function* obstaclesOf(disk: MemberDisk, clusterId: string | undefined): Generato
 	const { memberId = '', database, log } = disk;
 	if (!isOf(disk, clusterId)) {
 		yield { kind: 'other-cluster', message: t('The data belongs to cluster {0}.', disk.clusterId ?? '') };
-	}
-	if (!database) {
-		yield { kind: 'no-database', message: t('No readable database found.') };
-	}
-	if (log?.lastIndex === undefined) {
-		yield { kind: 'no-log', message: t('No readable WAL found. The database can only be restored as a snapshot.') };
 	}
 	if (disk.isMixed) {
 		yield { kind: 'being-written', message: t('etcd was writing while the files were read. Stop etcd first.') };
@@ -173,12 +176,6 @@ function* obstaclesOf(disk: MemberDisk, clusterId: string | undefined): Generato
 	}
 	if (database?.alarms.some(alarm => alarm.alarm === 'CORRUPT' && [memberId, '0'].includes(alarm.memberId))) {
 		yield { kind: 'corrupt', message: t('The member has an active CORRUPT alarm.') };
-	}
-	if (disk.damages.kept.some(({ atEnd }) => !atEnd) || disk.damages.count > disk.damages.kept.length) {
-		yield { kind: 'damaged', message: t('The files are damaged.') };
-	}
-	if (isLogIncomplete(disk)) {
-		yield { kind: 'log-incomplete', message: t('Entries are missing between the database and the WAL.') };
 	}
 }
 
@@ -210,17 +207,6 @@ function isVoter({ memberId, database }: MemberDisk): boolean {
 	const member = database?.members.find(({ id }) => id === memberId);
 	const voters = database?.confState?.voters;
 	return member?.isLearner === false && (voters === undefined || voters.includes(member.id));
-}
-
-/** Whether entries are missing in the WAL, or between the database and the WAL. */
-export function isLogIncomplete({ log, database }: Pick<MemberDisk, 'log' | 'database'>): boolean {
-	if (!log || database?.consistentIndex === undefined) {
-		return log?.gapAfter !== undefined;
-	}
-	const { firstIndex = 0, lastIndex = 0, snapshotIndex = 0, gapAfter } = log;
-	const applied = database.consistentIndex;
-	// The WAL can be empty after a snapshot was received.
-	return gapAfter !== undefined || applied < firstIndex - 1 || applied > Math.max(lastIndex, snapshotIndex);
 }
 
 /** Compares terms before indexes, as raft does. */

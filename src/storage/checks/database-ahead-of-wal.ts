@@ -1,5 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { diskLabel, diskSubject, withBoth } from '../analysis/disks.ts';
+import { findLogMismatch } from '../analysis/start-obstacles.ts';
 import { t } from '../../base/localize.ts';
 import { replaceOrRecover } from '../../procedures/member-remedies.ts';
 
@@ -15,16 +16,14 @@ export default check({
 	needs: ['disks'],
 	*run({ disks }) {
 		for (const disk of yield* withBoth(disks)) {
-			const applied = disk.database.consistentIndex ?? 0;
-			// The WAL can be empty after a snapshot was received.
-			const last = Math.max(disk.log.lastIndex ?? 0, disk.log.snapshotIndex ?? 0);
-			if (applied > last) {
+			const mismatch = findLogMismatch(disk);
+			if (mismatch?.kind === 'after-last-entry') {
 				yield {
 					message: t(
 						'{0}: the database has entries up to index {1}, but the WAL ends at index {2}.',
 						diskLabel(disk),
-						applied,
-						last,
+						mismatch.applied,
+						mismatch.index,
 					),
 					subject: diskSubject(disk),
 				};

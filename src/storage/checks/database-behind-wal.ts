@@ -1,5 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { diskLabel, diskSubject, withBoth } from '../analysis/disks.ts';
+import { findLogMismatch } from '../analysis/start-obstacles.ts';
 import { t } from '../../base/localize.ts';
 import { composed } from '../../procedures/remedy.ts';
 import { howToReplace } from '../../procedures/member-remedies.ts';
@@ -13,23 +14,22 @@ export default check({
 	needs: ['disks'],
 	*run({ disks }) {
 		for (const disk of yield* withBoth(disks)) {
-			const { consistentIndex } = disk.database;
-			const { firstIndex, snapshotIndex = 0 } = disk.log;
-			if (consistentIndex === undefined) {
+			const mismatch = findLogMismatch(disk);
+			if (disk.database.consistentIndex === undefined) {
 				yield { unknown: t('{0}: the database has no consistent index.', diskLabel(disk)), missing: ['disks'] };
-			} else if (firstIndex !== undefined && consistentIndex < firstIndex - 1) {
+			} else if (mismatch?.kind === 'before-first-entry') {
 				yield {
 					message: t(
 						'{0}: the database has entries up to index {1}, but the WAL starts at index {2}.',
-						...[diskLabel(disk), consistentIndex, firstIndex],
+						...[diskLabel(disk), mismatch.applied, mismatch.index],
 					),
 					subject: diskSubject(disk),
 				};
-			} else if (consistentIndex < snapshotIndex && !isReceived(disk, snapshotIndex)) {
+			} else if (mismatch?.kind === 'before-snapshot') {
 				yield {
 					message: t(
 						'{0}: the database has entries up to index {1}, but the WAL refers to a snapshot at index {2}.',
-						...[diskLabel(disk), consistentIndex, snapshotIndex],
+						...[diskLabel(disk), mismatch.applied, mismatch.index],
 					),
 					subject: diskSubject(disk),
 				};
@@ -37,9 +37,3 @@ export default check({
 		}
 	},
 });
-
-/** etcd stores a received snapshot as `*.snap.db` and uses it at the next start. */
-function isReceived({ leftovers }: { readonly leftovers: readonly string[] }, index: number): boolean {
-	const name = `${index.toString(16).padStart(16, '0')}.snap.db`;
-	return leftovers.some(path => path.endsWith(name));
-}

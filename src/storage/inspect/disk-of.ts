@@ -8,7 +8,7 @@ import type {
 	StoredSnap,
 } from '../../model/disk-facts.ts';
 import { ExpectedError } from '../../base/errors.ts';
-import { isLogIncomplete } from '../analysis/disk-comparison.ts';
+import { isLogIncomplete } from '../analysis/start-obstacles.ts';
 import type { Snap } from '../format/snap-file.ts';
 import { parseWalName } from '../format/wal/wal-log.ts';
 import type { WalSummary } from '../format/wal/wal-summary.ts';
@@ -88,7 +88,7 @@ function withVotersOf(log: StoredLog | undefined, database: StoredDatabase): Sto
 	const { confState, snapshotIndex = 0, lastChangeIndex = 0 } = log ?? {};
 	const isCurrent =
 		log &&
-		!isLogIncomplete({ log, database }) &&
+		!isLogIncomplete({ log, database, leftovers: [] }) &&
 		lastChangeIndex <= snapshotIndex &&
 		snapshotIndex <= (database.consistentIndex ?? 0);
 	return confState && database.confState && isCurrent ? { ...database, confState } : database;

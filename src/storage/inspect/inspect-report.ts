@@ -160,7 +160,7 @@ function comparisonText({ ranked, best }: DiskComparison): string {
 			t('last log index {0}', each.lastIndex ?? '-'),
 			t('term {0}', each.lastTerm ?? '-'),
 			t('revision {0}', each.revision ?? '-'),
-			...each.obstacles.map(({ message }) => message),
+			...[...each.obstacles, ...(each.onlyAlone ?? [])].map(({ message }) => message),
 		].join('  '),
 	);
 	const head = best

@@ -3,6 +3,7 @@ import type { MemberDisk } from '../../../src/model/disk-facts.ts';
 import type { Assessment } from '../../../src/operations/recovery/assessment.ts';
 import { decide } from '../../../src/operations/recovery/decide.ts';
 import { parseHostsFile, withLost } from '../../../src/operations/recovery/hosts-file.ts';
+import { isSound } from '../../../src/operations/recovery/method-plans.ts';
 
 const members = ['a1', 'b2', 'c3'].map((id, index) => ({
 	id,
@@ -40,6 +41,7 @@ function diskOf(
 			},
 		},
 		damages: { count: 0, kept: [] },
+		leftovers: [],
 		unread: [],
 		isMixed: false,
 	};
@@ -211,6 +213,44 @@ describe('The recovery decision', () => {
 		assert.deepEqual(waysWith(withEnd({ isCut: true })), ['force-new-cluster', 'restore-snapshot']);
 		const [only] = decide([host('h2', withEnd({ isCut: true })), gone('h1'), gone('h3')]).ways;
 		assert.match(only?.losses.join(' ') ?? '', /the end of the log of h2, which/);
+	});
+
+	it('does not start members whose database is older than their last raft snapshot', () => {
+		const behind = (id: string, leftovers: readonly string[] = []): MemberDisk => {
+			const disk = diskOf(id, { applied: 40 });
+			return { ...disk, leftovers, ...(disk.log && { log: { ...disk.log, snapshotIndex: 0x50 } }) };
+		};
+		const first = host('h1', diskOf('a1', {}));
+		const [way] = decide([first, host('h2', behind('b2')), host('h3', behind('c3'))]).ways;
+		assert.deepEqual([way?.kind, way?.from], ['force-new-cluster', 'h1']);
+		assert.match(way?.reasons.join() ?? '', /^1 of 3 voters have usable files/);
+		const received = behind('b2', ['member/snap/0000000000000050.snap.db']);
+		assert.equal(kindsOf(first, host('h2', received), host('h3', behind('c3')))[0], 'start');
+	});
+
+	it('does not start members whose log blames their data, and recovers from them only if etcd can read it', () => {
+		const blamed = (name: string, id: string, kind: 'damaged' | 'rejected'): Assessment => {
+			const seen = host(name, diskOf(id, { committed: 120, applied: 120, last: 120 }));
+			const loggedFault = { kind, because: 'its data is wrong' };
+			return 'look' in seen && seen.look ? { ...seen, look: { ...seen.look, loggedFault } } : seen;
+		};
+		const wayWith = (kind: 'damaged' | 'rejected') => {
+			const [way] = decide([host('h1', diskOf('a1', {})), blamed('h2', 'b2', kind), blamed('h3', 'c3', kind)]).ways;
+			return [way?.kind, way?.from];
+		};
+		assert.deepEqual(wayWith('damaged'), ['force-new-cluster', 'h1']);
+		assert.deepEqual(wayWith('rejected'), ['force-new-cluster', 'h2']);
+	});
+
+	it('leaves a member whose log is truncated out of the plan that starts the others', () => {
+		const cut = { part: 'wal', file: 'a.wal', offset: 9, message: 'Cut.', atEnd: true, isCut: true } as const;
+		const truncated = { ...diskOf('c3', {}), damages: { count: 1, kept: [cut] } };
+		const decision = decide([host('h1', diskOf('a1', {})), host('h2', diskOf('b2', {})), host('h3', truncated)]);
+		assert.equal(decision.ways[0]?.kind, 'start');
+		assert.deepEqual(
+			['h1', 'h2', 'h3'].filter(name => isSound(name, decision)),
+			['h1', 'h2'],
+		);
 	});
 
 	it('does not count a local copy as a member that can start', () => {

@@ -12,7 +12,7 @@ import type { Access } from '../../../net/access.ts';
 import { certificateOf, parsePem } from '../../../net/certificates.ts';
 import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
 import { UnreachableError } from '../../../net/ssh/ssh.ts';
-import { isLogIncomplete } from '../../../storage/analysis/disk-comparison.ts';
+import { isLogIncomplete } from '../../../storage/analysis/start-obstacles.ts';
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
 import { askMembers, askUnreadHosts, type KnownMember } from './ask-members.ts';
@@ -87,7 +87,8 @@ export async function assessMember(
 	if (disk && hasLeader) {
 		return { ...assessed, disk: asWritten(disk) };
 	}
-	if (disk && looksDamaged(disk) && !(await isExact?.())) {
+	// Each start of a crash loop touches the files. Then the log shows that the damage is not from the copy.
+	if (disk && looksDamaged(disk) && look.loggedFault?.kind !== 'damaged' && !(await isExact?.())) {
 		return {
 			...assessed,
 			unread: t('The files changed while they were copied. Try again, or stop etcd on this host.'),

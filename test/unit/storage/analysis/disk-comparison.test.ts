@@ -6,7 +6,7 @@ import { clusterId, ids } from '../../../support/facts.ts';
 describe('comparing the files of several members', () => {
 	const at = (index: number, commitIndex: number, lastIndex = commitIndex, lastTerm = 3) =>
 		diskOf(index, {
-			log: logOf({ commitIndex, lastIndex, lastTerm }),
+			log: logOf({ snapshotIndex: 500, commitIndex, lastIndex, lastTerm }),
 			database: databaseOf({ consistentIndex: commitIndex - 5 }),
 		});
 
