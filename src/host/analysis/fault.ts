@@ -3,6 +3,7 @@ import { shellCommand } from '../../base/shell/shell-command.ts';
 import { check, type Check, type CheckWith } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
+import type { Facts } from '../../model/facts.ts';
 import { locateLine, type Outcome, type Severity } from '../../model/finding.ts';
 import type { Episode, HostComponent, HostPart } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
@@ -35,11 +36,18 @@ export interface Fault {
 	readonly steps?: readonly Step[] | undefined;
 }
 
+type ClusterFact = 'statuses' | 'memberLists' | 'namespaces' | 'nodes';
+
 interface HostRule<P extends string> extends Omit<Check<'hosts', P>, 'uses' | 'needs' | 'run' | 'params' | 'helps'> {
 	readonly params?: Check<'hosts', P>['params'];
 	readonly layer: Layer;
 	/** If one of them was not read, the check is unknown for that host. */
 	readonly reads: readonly HostPart[];
+	/** For a fault that the cluster can refute: what to read of it, and whether it still allows the fault on this host. */
+	readonly cluster?: {
+		readonly uses: readonly ClusterFact[];
+		allows(machine: Machine, facts: Partial<Pick<Facts, ClusterFact>>): boolean;
+	};
 	/** `all` includes `machine`. */
 	faults(machine: Machine, params: Readonly<Record<P, number>>, all: readonly Machine[]): Iterable<Fault>;
 }
@@ -50,17 +58,26 @@ type FaultData = { readonly index: number; readonly component?: string };
 export type HostCheck = CheckWith<FaultData> & Pick<HostRule<string>, 'layer' | 'faults'>;
 
 /** Creates a check that judges each host. */
-export function hostCheck<P extends string = never>({ reads, layer, faults, ...rule }: HostRule<P>): HostCheck {
-	const judged = check<'hosts', P, never, never, FaultData>({
+export function hostCheck<P extends string = never>({
+	reads,
+	layer,
+	faults,
+	cluster,
+	...rule
+}: HostRule<P>): HostCheck {
+	const judged = check<'hosts', P, never, ClusterFact, FaultData>({
 		...rule,
 		needs: ['hosts'],
-		*run({ hosts }, params): Generator<Outcome<FaultData>> {
+		...(cluster && { uses: cluster.uses }),
+		*run(facts, params): Generator<Outcome<FaultData>> {
+			const { hosts } = facts;
 			yield* hosts.flatMap(host => ('failure' in host ? [{ unknown: host.failure.message }] : []));
 			const machines = machinesOf(hosts);
 			for (const machine of machines) {
 				const unread = machine.state.unread.filter(({ part }) => reads.includes(part));
 				yield* unread.map(({ reason }) => ({ unknown: unreadInWords(machine, reason) }));
-				for (const [index, fault] of [...faults(machine, params, machines)].entries()) {
+				const found = cluster?.allows(machine, facts) === false ? [] : [...faults(machine, params, machines)];
+				for (const [index, fault] of found.entries()) {
 					const { message, severity = rule.severity, component, place, origin } = fault;
 					const location = origin ? locateLine(origin) : locateOn(machine, place);
 					const data = { index, ...(component && { component: component.component }) };

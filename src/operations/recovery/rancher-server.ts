@@ -72,3 +72,10 @@ export function joinUrlOf({ program, state, assessed }: Server, saved: readonly 
 	const usual = program === 'rke2' ? '9345' : (rancherSetting(rancher, 'https-listen-port') ?? '6443');
 	return address && `${urlOf(address)}:${rancherSetting(rancher, 'supervisor-port') ?? usual}`;
 }
+
+/** A host that was not read can be another server, unless the user has declared it lost. */
+export function findOnlyServer(assessments: readonly Assessment[]): Server | undefined {
+	const [server, ...others] = serversOf(assessments);
+	const areAllRead = assessments.every(each => isAssessed(each) || each.host.isLost);
+	return areAllRead && others.length === 0 ? server : undefined;
+}

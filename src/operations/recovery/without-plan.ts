@@ -4,7 +4,7 @@ import type { ManualStep } from '../../model/action.ts';
 import { inWords } from '../../procedures/in-words.ts';
 import type { Installation } from '../../procedures/installation.ts';
 import { isAssessed, type Assessment } from './assessment.ts';
-import { serversOf } from './rancher-server.ts';
+import { findOnlyServer, serversOf } from './rancher-server.ts';
 
 /** The steps of `src/procedures` for what the user has asked. */
 export type Purpose = (installation: Installation) => readonly ManualStep[];
@@ -40,8 +40,8 @@ export function whyWithoutPlan(assessments: readonly Assessment[], purpose: Purp
 
 /** Why no plan for etcd applies, if the only host has SQLite. Among other servers, it is one that has lost its data. */
 export function whyWithoutEtcd(assessments: readonly Assessment[]): string | undefined {
-	const [server, ...others] = serversOf(assessments);
-	if (server?.state.datastore !== 'sqlite' || others.length > 0) {
+	const server = findOnlyServer(assessments);
+	if (server?.state.datastore !== 'sqlite') {
 		return undefined;
 	}
 	return [

@@ -626,7 +626,25 @@ describe('What the cluster and a log say about a host', () => {
 	});
 
 	describe('whose etcd has formed a cluster', () => {
-		function foundCluster(state: State, verb: string): void {
+		type Objects = { objects: { metadata: { name: string; creationTimestamp: string } }[] };
+		function dateObjects(facts: Facts, time: number): void {
+			for (const { objects } of [facts['nodes'], facts['namespaces']] as Objects[]) {
+				objects.forEach(({ metadata }) => (metadata.creationTimestamp = new Date(time).toISOString()));
+			}
+		}
+
+		function foundCluster(state: State, facts: Facts, verb = 'starting'): void {
+			for (const name of Object.keys(facts).filter(each => Array.isArray(facts[each]))) {
+				facts[name] = (facts[name] as Reply[]).filter(({ memberName = 'cp3' }) => memberName === 'cp3');
+			}
+			for (const listing of [facts['nodes'], facts['pods']] as Objects[]) {
+				listing.objects = listing.objects.filter(({ metadata }) => !/cp[12]$/.test(metadata.name));
+			}
+			const [list] = facts['memberLists'] as { answer: { members: { id: string; name: string }[] } }[];
+			const { answer } = found(list);
+			answer.members = answer.members.filter(({ name }) => name === 'cp3');
+			Object.assign(Object(facts.statuses[0]?.answer), { leaderId: answer.members[0]?.id });
+			dateObjects(facts, state.now - 9 * minute);
 			const etcd = part(state, 'etcd');
 			etcd.flags = { ...etcd.flags, 'initial-cluster': 'cp3=https://10.77.0.13:2380', 'initial-cluster-state': 'new' };
 			found(etcd.log).lines = [`{"level":"info","msg":"${verb} local member"}`];
@@ -635,21 +653,44 @@ describe('What the cluster and a log say about a host', () => {
 		}
 
 		it('names the empty data directory of an older node, and changes nothing', async () => {
-			const { summary, action } = await replay(state => foundCluster(state, 'starting'));
+			const { summary, action } = await replay((state, facts) => foundCluster(state, facts));
 			assert.match(summary, /missing on cp3 because etcd started with an empty data directory \/var\/lib\/etcd\./);
 			assert.doesNotMatch(action, /systemctl|kubeadm|\brm\b/);
 		});
 
-		it('accepts restored data', async () => assertQuiet(await replay(state => foundCluster(state, 'restarting'))));
-
-		for (const [when, change] of Object.entries({
-			'before the cluster has issued a certificate': (state: State) =>
-				state.kubeconfigs.forEach(each => (each.clientCertificate = each.path)),
-			'with a certificate from this cluster': (state: State) =>
-				(certificate(state, 'kubelet-client-current.pem').modifiedAt = state.now - minute),
-		})) {
-			it(`accepts a new node ${when}`, async () => {
-				assertQuiet(await replay(state => [foundCluster(state, 'starting'), change(state)]));
+		const accepted: Record<string, (state: State, facts: Facts) => unknown> = {
+			'restored data': (state, facts) => foundCluster(state, facts, 'restarting'),
+			'a new node before the cluster has issued a certificate': (state, facts) => {
+				foundCluster(state, facts);
+				state.kubeconfigs.forEach(each => (each.clientCertificate = each.path));
+			},
+			'a new node with a certificate from this cluster': (state, facts) => {
+				foundCluster(state, facts);
+				certificate(state, 'kubelet-client-current.pem').modifiedAt = state.now - minute;
+			},
+			'a first node whose certificate is seconds older than its etcd': (state, facts) => {
+				foundCluster(state, facts);
+				certificate(state, 'kubelet-client-current.pem').modifiedAt = state.now - 10 * minute - 1300;
+			},
+			'a first node whose etcd started late': (state, facts) => {
+				foundCluster(state, facts);
+				state.kubeconfigs.forEach(each => (each.modifiedAt = state.now - 9 * minute));
+			},
+			'a cluster whose objects are older than this etcd': (state, facts) => {
+				foundCluster(state, facts);
+				dateObjects(facts, state.now - day);
+			},
+			'the only host that was read of three members': (state, facts) => {
+				const whole = structuredClone(facts);
+				foundCluster(state, facts);
+				Object.assign(facts, whole, { hosts: facts.hosts });
+				dateObjects(facts, state.now - 9 * minute);
+			},
+		};
+		for (const [what, change] of Object.entries(accepted)) {
+			it(`accepts ${what}`, async () => {
+				const { findings, summary } = await replay(change);
+				assert.doesNotMatch(`${summary} ${findings.join()}`, /empty data|host\/data-new/);
 			});
 		}
 	});

@@ -356,6 +356,15 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 		await assert.rejects(deliberateRestoreOf(seen, { snapshot: backup.path }, signal), /has an open transaction/);
 	});
 
+	it('do not take a server with SQLite for the only one while another host was not read', async () => {
+		using backup = new KineFile(`${root}/backup/state.db`);
+		backup.put(`/bootstrap/${hash}`, Buffer.from('x'));
+		const unread = { host: { name: 's2', ssh: { name: 's2', destination: 's2', sudo: false } }, unreachable: 'Late.' };
+		const seen = surveyOf([await server(1, { store: 'sqlite', command: 'server' }), unread]);
+		assert.throws(() => demandRecovery(seen), /No recovery is recommended while the data of a member is not known/);
+		await assert.rejects(deliberateRestoreOf(seen, { snapshot: backup.path }, signal), /s2/);
+	});
+
 	it('do not exist for OpenShift and Talos, which have their own procedures', async () => {
 		const host = { name: 'a', ssh: { name: 'a', destination: 'a', sudo: false } };
 		const look = await lookAtHost(shellWith({ 'found /etc/machine-config-daemon': 'folder' }), {});

@@ -25,14 +25,16 @@ export function titleDown(down: readonly FailedReply[]): string {
 	return down.length === 1 ? t('Member does not respond') : t('Members do not respond');
 }
 
-export function describeAllDown(down: readonly FailedReply[], storedVoters: number): string {
+export function describeAllDown(down: readonly FailedReply[], storedVoters: number, areAll: boolean): string {
 	if (storedVoters === down.length) {
 		return t('quorum is lost: none of the {0} voters responds', storedVoters);
 	}
 	return isStopped(down)
 		? t('etcd is not running at any of the {0} endpoints', down.length)
 		: isHanging(down)
-			? t('all {0} members accept connections, but do not respond', down.length)
+			? areAll
+				? t('all {0} members accept connections, but do not respond', down.length)
+				: t('the {0} queried endpoints accept connections, but do not respond', down.length)
 			: t('none of the {0} endpoints is reachable', down.length);
 }
 

@@ -3,6 +3,7 @@ import { sampleValue, watchOf } from '../../analysis/counters.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { estimateVoters } from '../../analysis/whole-cluster.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import type { MetricsWindow } from '../../../model/facts.ts';
@@ -18,9 +19,10 @@ export default manualCause({
 	id: 'etcd/database-blocked',
 	title: 'Members run, but their databases are blocked',
 	needs: ['versions', 'statuses'],
-	uses: ['metrics'],
+	uses: ['metrics', 'memberLists', 'peerConnections'],
 	explains: outageSymptoms,
-	*find({ versions, statuses, metrics = [] }, findings) {
+	*find(facts, findings) {
+		const { versions, statuses, metrics = [] } = facts;
 		// Since etcd 3.6, /version also reads the database.
 		const pages = [...answersOf(versions), ...answersOf(metrics).filter(hasUnappliedEntries)];
 		const alive = new Set(pages.map(({ endpoint }) => endpoint));
@@ -45,7 +47,7 @@ export default manualCause({
 					),
 				],
 				reliesOn: { silent: blocked, oneLife: blocked },
-				impact: blocked.length > statuses.length / 2 ? 'outage' : 'redundancy',
+				impact: blocked.length > estimateVoters(facts) / 2 ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['data-dir'], first),
 				explains: findingsAbout(findings, blocked),
 			};

@@ -3,6 +3,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { areAllVoters, estimateVoters } from '../../analysis/whole-cluster.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { cause } from '../../../engine/cause.ts';
 import { answersOf } from '../../../model/reply.ts';
@@ -16,8 +17,10 @@ export default cause({
 	id: 'etcd/defragmentation',
 	title: 'Defragmentation is running',
 	needs: ['metrics', 'statuses'],
+	uses: ['memberLists', 'peerConnections'],
 	explains: [...outageSymptoms, 'etcd/defragmentation-running'],
-	*find({ metrics, statuses }, findings) {
+	*find(facts, findings) {
+		const { metrics, statuses } = facts;
 		const busy = answersOf(metrics).filter(({ answer: { first, second = [] } }) =>
 			[first, second].some(samples => samplesOf(samples, 'etcd_disk_defrag_inflight').some(({ value }) => value > 0)),
 		);
@@ -27,7 +30,7 @@ export default cause({
 		if (!first || (!isBlocked && busy.length === 1)) {
 			return;
 		}
-		const isAll = busy.length === statuses.length;
+		const isAll = busy.length > 1 && areAllVoters(busy, facts);
 		yield {
 			because: isAll
 				? t('all members are being defragmented')
@@ -39,7 +42,7 @@ export default cause({
 				...(busy.length > 1 ? [t('Next time, defragment one member at a time, the leader last.')] : []),
 			],
 			action: [{ kind: 'wait', text: t('Wait until it ends, and change nothing.') }],
-			impact: !isBlocked ? 'load' : busy.length > statuses.length / 2 ? 'outage' : 'redundancy',
+			impact: !isBlocked ? 'load' : busy.length > estimateVoters(facts) / 2 ? 'outage' : 'redundancy',
 			anchor: etcdFlagAnchor(['data-dir'], first),
 			explains: findingsAbout(findings, busy),
 		};

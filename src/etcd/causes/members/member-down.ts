@@ -16,6 +16,7 @@ import {
 import { peerEvidence, usesPeerTls } from '../../analysis/peer-reach.ts';
 import { isRunning } from '../../analysis/process/running-member.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { areAllVoters } from '../../analysis/whole-cluster.ts';
 import { cause } from '../../../engine/cause.ts';
 import { currentMembers } from '../../analysis/cluster.ts';
 import { isAtServerWithoutData } from '../../../model/rancher.ts';
@@ -71,7 +72,7 @@ export default cause({
 		yield {
 			variant: { id: 'etcd/member-down', title: titleDown(down) },
 			because: withUnresolved(
-				isAll ? describeAllDown(down, storedVoters) : describeSomeDown(down, isAbsent),
+				isAll ? describeAllDown(down, storedVoters, areAllVoters(down, facts)) : describeSomeDown(down, isAbsent),
 				hanging,
 				facts,
 			),

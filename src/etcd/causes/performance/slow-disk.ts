@@ -7,6 +7,7 @@ import { namesOf } from '../../../base/name-list.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { isWalStalled } from '../../analysis/stall.ts';
 import { delaySymptoms, electionSymptoms, followingFrom, leads, outageSymptoms } from '../../analysis/symptoms.ts';
+import { estimateVoters } from '../../analysis/whole-cluster.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { cause } from '../../../engine/cause.ts';
@@ -54,7 +55,7 @@ export default cause({
 	id: 'etcd/slow-disk',
 	title: 'Disk is slow',
 	needs: ['metrics', 'statuses'],
-	uses: ['now', 'apiServerMetrics', 'alarms', 'serializableReads'],
+	uses: ['now', 'apiServerMetrics', 'alarms', 'serializableReads', 'memberLists'],
 	explains: [...new Set([...whileSlow, ...outageSymptoms])],
 	*find(facts, findings) {
 		const disks = answersOf(facts.metrics).flatMap(reply => diskOf(reply, facts, findings) ?? []);
@@ -72,7 +73,7 @@ export default cause({
 			const isLeader = replies.some(reply => leads(reply, facts));
 			const possible = isSevere ? findings : findings.filter(({ check }) => whileSlow.includes(check));
 			const canMove = isLeader && first.grade !== 'hangs' && (isSevere ? severe : outlier).length === 1;
-			const isLost = isSevere && (severe.length > 1 || facts.statuses.length === 1) && findings.some(isQuorumLost);
+			const isLost = isSevere && (severe.length > 1 || estimateVoters(facts) === 1) && findings.some(isQuorumLost);
 			const isWeak = outlier.length === 0 && group.every(isSlowAtTimes);
 			// While the leader stalls, a follower can have nothing to sync.
 			const count = answersOf(facts.metrics).length;

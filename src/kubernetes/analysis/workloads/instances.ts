@@ -1,4 +1,5 @@
 import { t } from '../../../base/localize.ts';
+import { canBeAllHosts } from '../../../etcd/analysis/whole-cluster.ts';
 import { leaseHolders, standbyMs } from '../../../host/analysis/runs.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
@@ -45,7 +46,7 @@ export function failsEverywhere(
 		return true;
 	}
 	// One host does not show the other instances.
-	const isComplete = pods.length > 0 || known.length > 1;
+	const isComplete = pods.length > 0 || (known.length > 1 && canBeAllHosts(known.length, facts));
 	return isComplete && [...known, ...pods.map(nodeNameOf)].every(node => failed.has(node));
 }
 

@@ -8,7 +8,7 @@ import type { Plan, Step } from '../../plan.ts';
 import { isAssessed } from '../../recovery/assessment.ts';
 import { restoreWay } from '../../recovery/decide.ts';
 import { sqlitePlan } from '../../recovery/rancher-plan.ts';
-import { serversOf } from '../../recovery/rancher-server.ts';
+import { findOnlyServer, serversOf } from '../../recovery/rancher-server.ts';
 import { savePresentSteps } from '../../recovery/save-present.ts';
 import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { whyWithoutEtcd, whyWithoutPlan } from '../../recovery/without-plan.ts';
@@ -70,8 +70,8 @@ async function sqliteRestoreOf(
 	name: string,
 	signal: AbortSignal,
 ): Promise<Plan | undefined> {
-	const [server, ...others] = serversOf(assessments);
-	if (!server || others.length > 0 || server.state.datastore === 'etcd') {
+	const server = findOnlyServer(assessments);
+	if (!server || server.state.datastore === 'etcd') {
 		return undefined;
 	}
 	const file = await restorableFile(path, undefined, signal);
