@@ -1,6 +1,7 @@
 import { t } from '../base/localize.ts';
 import { commandOf, type CommandWriter } from '../engine/commands.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
+import { preparePlans, prepareRemedy } from '../etcd/steps/before-plans.ts';
 import { stampOf } from '../etcd/steps/steps.ts';
 import { etcdPodsIn, findDataDir, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { Call, Step, Word } from '../model/action.ts';
@@ -50,7 +51,7 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 				stampOf(facts.now ?? 0),
 			);
 		const resolved = resolveDiagnoses(expand(), facts, access.apiServer).map(step => nameVariables(step, facts));
-		return withLead(findDoubt(installationOf(facts), expand), resolved);
+		return withLead(findDoubt(installationOf(facts), expand), preparePlans(resolved, facts));
 	};
 	const set = facts.etcdAccess?.statefulSet;
 	if (set) {
@@ -63,6 +64,8 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 		...writer,
 		quorum: call => (call.args[0] === 'certs' ? onHosts(call, access) : writer.quorum(call)),
 		adapt,
+		prepareRemedy: ({ remedy, subject }) =>
+			prepareRemedy(remedy, subject.kind === 'member' ? subject.id : undefined, facts),
 	};
 }
 

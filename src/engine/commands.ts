@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
 import type { ActionStep, Call, Step } from '../model/action.ts';
+import type { Finding } from '../model/finding.ts';
 import { commandOf } from '../procedures/in-words.ts';
 import { discardsData } from '../procedures/intent.ts';
 
@@ -15,6 +16,8 @@ export interface CommandWriter {
 	readonly preparation?: string | undefined;
 	/** Completes the steps of an action, and changes or removes those that cannot help after this run. */
 	adapt?(steps: readonly Step[]): readonly Step[];
+	/** Adds what must happen before the commands in the remedy of a finding are accepted. */
+	prepareRemedy?(finding: Finding): string;
 }
 
 interface Written {

@@ -99,7 +99,7 @@ export function* diagnosing(
 			judging(check, collected, settings, limits, installationAt, advise),
 			unknown,
 		);
-		verdicts.push({ check: check.id, verdict });
+		verdicts.push({ check: check.id, verdict: withPreparedRemedies(verdict, writer) });
 		yield;
 	}
 	const findings = findingsOf({ verdicts });
@@ -199,6 +199,12 @@ function* judging(
 		yield;
 	}
 	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check), advise), limits);
+}
+
+function withPreparedRemedies(verdict: Verdict, { prepareRemedy }: Partial<CommandWriter> = {}): Verdict {
+	return prepareRemedy && verdict.kind === 'failed'
+		? { ...verdict, findings: verdict.findings.map(finding => ({ ...finding, remedy: prepareRemedy(finding) })) }
+		: verdict;
 }
 
 function verdictOf(

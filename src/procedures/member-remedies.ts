@@ -42,6 +42,17 @@ export const howToRemove = byInstallation({
 	statefulSet: noPlanText,
 });
 
+/** For a member that still runs. Its node would bring it back. */
+export const howToShrink = byInstallation({
+	usual: unlessManaged(
+		howToRemove,
+		discarding(
+			'To remove a member, take its node out of the control plane as the vendor describes. Continue only if the other members have quorum.',
+		),
+	),
+	statefulSet: noPlanText,
+});
+
 export const howToRecover = byInstallation({
 	usual: at => t('To recover the cluster: {0}', inWords(recover(at))),
 	statefulSet: noPlanText,

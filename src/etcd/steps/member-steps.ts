@@ -1,7 +1,11 @@
 import { t } from '../../base/localize.ts';
 import { manual, onHost, type ManualStep, type Step, type StepMember, type Word } from '../../model/action.ts';
 import type { Facts, Member } from '../../model/facts.ts';
+import { clusterIdOf } from '../../model/members.ts';
+import { answersOf } from '../../model/reply.ts';
 import { currentMembers } from '../analysis/cluster.ts';
+import { findOtherLearners } from '../analysis/plan-needs.ts';
+import { spareVotes, tallyVotes } from '../analysis/quorum.ts';
 import { listedMember } from '../analysis/votes.ts';
 import { dataDirWords, memberFolders, type FolderFacts } from './member-folders.ts';
 import { etcdctl, hostOf, quorum, respondingVoters, stampOf, start, stop } from './steps.ts';
@@ -78,13 +82,17 @@ export function moveDataAside(member: StepMember, facts: MemberFacts): Step {
 	};
 }
 
-/** The flags with which `joining` joins `others`. Only its own name must be right, but no name may be used twice. */
+/**
+ * The flags with which `joining` joins `others`. Only its own name must be right, but no name may be used twice. NAME stands for
+ * that of a member that has never started.
+ */
 export function joinFlags(joining: Pick<Member, 'name' | 'peerUrls'>, others: readonly Member[]): string[] {
 	const named = others.map(({ id, name, peerUrls }) => ({
 		name: name === '' || name === joining.name ? id : name,
 		peerUrls,
 	}));
-	const entries = [...named, joining].flatMap(({ name, peerUrls }) => peerUrls.map(url => `${name}=${url}`));
+	const own = { ...joining, name: joining.name || 'NAME' };
+	const entries = [...named, own].flatMap(({ name, peerUrls }) => peerUrls.map(url => `${name}=${url}`));
 	return ['--initial-cluster-state=existing', `--initial-cluster=${entries.join(',')}`];
 }
 
@@ -107,7 +115,9 @@ export function joinByHand(
 ): Step[] {
 	const { name, peerUrls } = identity;
 	const peerFlag = typeof peerUrls === 'string' ? `--peer-urls=${peerUrls}` : { ...peerUrls, before: '--peer-urls=' };
+	const askName = t('Set NAME to the --name of {0}, and replace NAME in its flags below.', member.name);
 	return [
+		...(typeof name !== 'string' && setFlags ? [manual(askName)] : []),
 		{
 			kind: 'run',
 			text: t(
@@ -127,8 +137,8 @@ export function joinByHand(
 	];
 }
 
-export function identityOf({ name, peerUrls }: Member): { readonly name: string; readonly peerUrls: string } {
-	return { name, peerUrls: peerUrls.join(',') };
+export function identityOf({ name, peerUrls }: Member): { readonly name: Word; readonly peerUrls: string } {
+	return { name: name || { variable: 'NAME' }, peerUrls: peerUrls.join(',') };
 }
 
 /** The voters that responded and stay. */
@@ -153,8 +163,7 @@ export function replaceByHand(
 
 /** A plan adds a member as a learner, and etcd allows only one. Its steps by hand add a voter. */
 export function unlessLearner(plan: Step, member: StepMember, facts: MemberFacts): readonly Step[] {
-	const hasLearner = currentMembers(facts).some(({ id, isLearner }) => isLearner && id !== member.id);
-	return hasLearner && plan.byHand ? plan.byHand : [plan];
+	return findOtherLearners(currentMembers(facts), member.id).length > 0 && plan.byHand ? plan.byHand : [plan];
 }
 
 /** `byHand` does the same as the plan. */
@@ -183,6 +192,26 @@ export function stopAndReplace(listed: Member, facts: MemberFacts, beforeReplaci
 		compareData(member, others.at(-1), facts),
 		...beforeReplacing,
 		...unlessLearner(plan, member, facts),
+	];
+}
+
+/** For a new member that was started with `--initial-cluster-state=new`. It is still listed, so it only has to start again. */
+export function joinAgain(added: Member, facts: MemberFacts): Step[] {
+	const member = listedMember(added);
+	const others = currentMembers(facts).filter(({ id }) => id !== added.id);
+	const starting = start([member], t('Replace NAME with its --name. Start the new member.'), {
+		setFlags: joinFlags(added, others),
+	});
+	const staying = othersThan(member, facts);
+	const hasQuorum = spareVotes(tallyVotes(facts)) >= 0;
+	// It has accepted writes only if it responds.
+	const mayHaveData = answersOf(facts.statuses).some(({ answer }) => answer.clusterId !== clusterIdOf(facts));
+	return [
+		stop([member]),
+		...(mayHaveData || !hasQuorum ? [{ ...compareData(member, staying.at(-1), facts), isProof: true as const }] : []),
+		// It has never voted, so the others have all data of the cluster even if they lack quorum without it.
+		{ ...moveDataAside(member, facts), ...(!hasQuorum && { keeps: staying }) },
+		{ ...starting, intent: { to: 'follow-recipe' } },
 	];
 }
 

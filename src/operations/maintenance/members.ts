@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
+import { findOtherLearners } from '../../etcd/analysis/plan-needs.ts';
 import { afterPromotion, afterRemoval, spareVotes, whileInterrupted, type Tally } from '../../etcd/analysis/quorum.ts';
 import type { Member } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
@@ -358,9 +359,8 @@ function endpointToAsk(state: ClusterState, leaving: MemberState | undefined): s
 	return found.endpoint;
 }
 
-/** etcd allows one learner at a time by default. */
 function refuseSecondLearner({ members }: ClusterState, except?: string): void {
-	const learner = members.find(({ id, isLearner }) => isLearner && id !== except);
+	const [learner] = findOtherLearners(members, except);
 	if (learner) {
 		throw new ExpectedError(t('{0} is still a learner. Promote or remove it first.', nameWithId(learner)));
 	}

@@ -2,6 +2,7 @@ import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
+import { hasCorruptAlarm } from '../../etcd/analysis/plan-needs.ts';
 import {
 	isLive,
 	leaderOf,
@@ -119,7 +120,7 @@ export function memberToAsk(state: ClusterState, wanted: string | undefined): Li
 		}
 		return member;
 	}
-	const sound = liveMembers(state).filter(member => !isCorrupt(state, member));
+	const sound = liveMembers(state).filter(member => !hasCorruptAlarm(state.alarms, member.id));
 	const [member] = sound.sort(
 		(a, b) => rankOf(state, a) - rankOf(state, b) || b.status.raftAppliedIndex - a.status.raftAppliedIndex,
 	);
@@ -135,16 +136,12 @@ export function memberToAsk(state: ClusterState, wanted: string | undefined): Li
 
 /** A corrupt leader raises the alarm for a sound member, so no member is above doubt. */
 function corruptionNotes(state: ClusterState, member: LiveMember): string[] {
-	if (isCorrupt(state, member)) {
+	if (hasCorruptAlarm(state.alarms, member.id)) {
 		return [t('The member has an active CORRUPT alarm. Its data may differ from that of the other members.')];
 	}
 	return state.alarms.some(({ alarm }) => alarm === 'CORRUPT')
 		? [t('A CORRUPT alarm is active, and the wrong data can also be that of this member. Save a snapshot of each one.')]
 		: [];
-}
-
-function isCorrupt({ alarms }: ClusterState, { id }: LiveMember): boolean {
-	return alarms.some(({ alarm, memberId }) => alarm === 'CORRUPT' && memberId === id);
 }
 
 /** Followers first, to avoid load on the leader; then voters whose data can be outdated; learners last. */

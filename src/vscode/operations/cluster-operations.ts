@@ -95,12 +95,13 @@ export async function addMember(state: ClusterState): Promise<Plan | undefined> 
 	const { addMemberPlan } = await import('../../operations/maintenance/members.ts');
 	(await import('../../operations/maintenance/by-installation.ts')).assertMayAdd(state);
 	const title = t('Add a member');
-	const name = await askText({
-		title,
-		prompt: t('Name of the new member. Must match the --name flag of its etcd.'),
-	});
+	const name = await askName(title);
 	const peerUrl = name && (await askPeerUrl(title, ''));
 	return name && peerUrl ? addMemberPlan(state, name, peerUrl) : undefined;
+}
+
+export function askName(title: string): Promise<string | undefined> {
+	return askText({ title, prompt: t('Name of the new member. Must match the --name flag of its etcd.') });
 }
 
 export function askPeerUrl(title: string, value: string): Promise<string | undefined> {

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { memberNamed, type ClusterState } from '../../operations/cluster-state.ts';
 import type { Plan } from '../../operations/plan.ts';
-import { askPeerUrl, defragment, moveLeader, planSnapshot, type Operation } from './cluster-operations.ts';
+import { askName, askPeerUrl, defragment, moveLeader, planSnapshot, type Operation } from './cluster-operations.ts';
 
 const plans = () => import('../../operations/maintenance/members.ts');
 
@@ -31,10 +31,12 @@ async function update(state: ClusterState, id: string): Promise<Plan | undefined
 export async function replace(state: ClusterState, id: string): Promise<Plan | undefined> {
 	const member = memberNamed(state, id);
 	(await plans()).assertMayReplace(state, member);
+	const title = t('Replace this member');
+	const name = member.name || (await askName(title));
 	const [before = ''] = member.peerUrls;
-	const peerUrl = await askPeerUrl(t('Replace this member'), before);
+	const peerUrl = name && (await askPeerUrl(title, before));
 	const { newSnapshotPath } = await import('../../operations/run/maintenance.ts');
-	return peerUrl
-		? (await plans()).replaceMemberPlan(state, { member: id, peerUrl, snapshotPath: newSnapshotPath(state) })
+	return name && peerUrl
+		? (await plans()).replaceMemberPlan(state, { member: id, name, peerUrl, snapshotPath: newSnapshotPath(state) })
 		: undefined;
 }

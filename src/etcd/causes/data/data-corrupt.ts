@@ -1,4 +1,6 @@
 import { exceptOthersDown, findingsAbout, nameOf } from '../../analysis/names.ts';
+import { haveCorruptAlarms } from '../../analysis/plan-needs.ts';
+import { votersOf } from '../../analysis/quorum.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
@@ -101,8 +103,13 @@ export default cause({
 });
 
 function findWrongMember(isRefused: boolean, facts: MemberFacts): Step[] {
+	const saved = respondingVoters(facts).map(member => saveSnapshot(member, facts.now));
+	// No other member could give it new data.
+	if (votersOf(facts).length === 1 || haveCorruptAlarms(respondingVoters(facts), facts)) {
+		return [...saved, compareAllHosts()];
+	}
 	return [
-		...respondingVoters(facts).map(member => saveSnapshot(member, facts.now)),
+		...saved,
 		manual(
 			t(
 				'Remove no member yet: the wrong data can also be that of the leader. Diagnose again with `--deep` and all endpoints. If that names no member, compare snapshots of the members with `quorum inspect PATH diff OTHER`.',

@@ -14,6 +14,7 @@ import { diagnoseMembers } from '../../steps/host-steps.ts';
 import { joinFlags } from '../../steps/member-steps.ts';
 import { etcdctl, quorum, respondingVoters, saveSnapshot, start } from '../../steps/steps.ts';
 import { failedReplies } from '../../../model/reply.ts';
+import { findStrangers } from './own-cluster.ts';
 
 /**
  * A member was added, but has never joined. A new voter counts for quorum at once, so a cluster of one stops until the
@@ -24,7 +25,7 @@ export default cause({
 	title: 'New member has not joined',
 	isProved: true,
 	needs: ['statuses', 'memberLists', 'now'],
-	uses: ['manifests'],
+	uses: ['manifests', 'peerConnections'],
 	explains: [...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count', 'etcd/too-many-members'],
 	*find(facts, findings) {
 		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
@@ -34,7 +35,9 @@ export default cause({
 		const unlisted = failedReplies(facts.statuses).filter(({ memberId }) => memberId === undefined);
 		const own = unlisted.length <= added.length ? unlisted : [];
 		const loops = findings.filter(({ check }) => check === 'etcd/member-crash-loop');
-		for (const listed of added) {
+		// A start does not cure one that has formed a cluster of its own.
+		const strangers = findStrangers(facts).map(({ place }) => place.id);
+		for (const listed of added.filter(({ id }) => !strangers.includes(id))) {
 			const { id, peerUrls, isLearner } = listed;
 			const named = listedMember(listed);
 			const isRemote = !isLoopback(named.endpoint);

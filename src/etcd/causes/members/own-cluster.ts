@@ -1,10 +1,13 @@
-import { currentMembers } from '../../analysis/cluster.ts';
+import { currentMembers, isStarted } from '../../analysis/cluster.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { attendanceOf, votersOf } from '../../analysis/quorum.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
+import type { Proposed } from '../../../engine/candidate.ts';
 import { cause } from '../../../engine/cause.ts';
 import { clusterIdOf, sameUrl } from '../../../model/members.ts';
+import type { Finding } from '../../../model/finding.ts';
 import type { Facts, From, Member, Status } from '../../../model/facts.ts';
 import { answersOf, failedReplies, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
@@ -13,6 +16,7 @@ import {
 	compareAllHosts,
 	contentsInWords,
 	hasMoreData,
+	joinAgain,
 	othersThan,
 	stopAndReplace,
 	type MemberFacts,
@@ -39,23 +43,18 @@ export default cause({
 		...outageSymptoms,
 		'etcd/cluster-ids-differ',
 		'etcd/member-lists-differ',
+		'etcd/member-not-started',
 		'etcd/endpoint-not-advertised',
 		'etcd/data-differs',
 		'etcd/revision-diverges',
 	],
 	*find(facts, findings) {
-		const members = currentMembers(facts);
 		const judged = clusterIdOf(facts);
-		if (judged === '') {
-			return;
+		const all = findStrangers(facts);
+		for (const stranger of all.filter(({ place }) => !isStarted(place))) {
+			yield explainNewMember(stranger, facts, findings);
 		}
-		const strangers = strangersIn(facts, judged).flatMap(({ from, clusterId }) => {
-			// An endpoint that is not in the member list simply belongs to another cluster.
-			const place = members.find(
-				({ id, clientUrls }) => id === from.memberId || clientUrls.some(url => sameUrl(url, from.endpoint)),
-			);
-			return place ? [{ from, clusterId, place }] : [];
-		});
+		const strangers = all.filter(({ place }) => isStarted(place));
 		const places = [...new Set(strangers.map(({ place }) => place))];
 		if (places.length > 1) {
 			const about = strangers.flatMap(({ from, place }) => [from, { ...from, memberId: place.id }]);
@@ -100,10 +99,53 @@ export default cause({
 	},
 });
 
-function strangersIn(
-	facts: Pick<Facts, 'statuses' | 'memberLists'> & Partial<Pick<Facts, 'peerConnections'>>,
-	judged: string,
-): { readonly from: From; readonly clusterId: string }[] {
+interface Stranger {
+	readonly from: From;
+	readonly clusterId: string;
+	/** Its entry in the member list of the cluster. */
+	readonly place: Member;
+}
+
+type StrangerFacts = Pick<Facts, 'statuses' | 'memberLists'> & Partial<Pick<Facts, 'peerConnections'>>;
+
+/** The listed members that respond for another cluster. An endpoint that is not listed simply belongs to another one. */
+export function findStrangers(facts: StrangerFacts): Stranger[] {
+	const judged = clusterIdOf(facts);
+	return (judged === '' ? [] : strangersIn(facts, judged)).flatMap(({ from, clusterId }) => {
+		const place = currentMembers(facts).find(
+			({ id, clientUrls }) => id === from.memberId || clientUrls.some(url => sameUrl(url, from.endpoint)),
+		);
+		return place ? [{ from, clusterId, place }] : [];
+	});
+}
+
+/** After `member add`, etcd must start with the state `existing`. Its data directory keeps the cluster ID of its first start. */
+function explainNewMember(
+	{ from, clusterId, place }: Stranger,
+	facts: MemberFacts,
+	findings: readonly Finding[],
+): Proposed {
+	const url = place.peerUrls.join(',');
+	const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
+	const { possible, quorum } = attendanceOf(votersOf(facts));
+	const isDecisive = isLost && !place.isLearner && possible + 1 >= quorum;
+	// The list has no client URL of a new member, so the endpoint of no member can be its one.
+	const unlisted = failedReplies(facts.statuses).filter(({ memberId }) => memberId === undefined);
+	const about = findingsAbout(findings, [{ ...from, memberId: place.id }, from, ...unlisted]);
+	return {
+		because: t('the new member {0} has started a cluster of its own instead of joining', url),
+		evidence: [t('{0} responds with cluster ID {1}; the other members have {2}.', url, clusterId, clusterIdOf(facts))],
+		action: joinAgain(place, facts),
+		impact: place.isLearner ? 'load' : isDecisive ? 'outage' : 'redundancy',
+		anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster']),
+		explains:
+			isDecisive || !isLost
+				? about
+				: about.filter(({ subject }) => subject.kind === 'member' && subject.id === place.id),
+	};
+}
+
+function strangersIn(facts: StrangerFacts, judged: string): { readonly from: From; readonly clusterId: string }[] {
 	const isAlive = (id: string | undefined) => answersOf(facts.statuses).some(({ memberId }) => memberId === id);
 	const waiting = answersOf(facts.peerConnections ?? []).flatMap(peer => {
 		const { clusterId = judged } = peer.answer;

@@ -4,13 +4,13 @@ import { knownCurrentMembers } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
 import { quorumOf } from '../../../model/members.ts';
 import { composed } from '../../../procedures/remedy.ts';
-import { howToGrow, howToRemove } from '../../../procedures/member-remedies.ts';
+import { howToGrow, howToShrink } from '../../../procedures/member-remedies.ts';
 
 /** Four voters tolerate one failure, the same as three. Two tolerate none. */
 export default check({
 	id: 'etcd/even-member-count',
 	title: 'Cluster has an even number of voters',
-	remedy: composed('Use an odd number of voters.', howToGrow, howToRemove),
+	remedy: composed('Use an odd number of voters.', howToGrow, howToShrink),
 	// Source: etcd's FAQ, "Why an odd number of cluster members?".
 	severity: 'warning',
 	isHygiene: true,

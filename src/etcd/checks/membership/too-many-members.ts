@@ -3,7 +3,7 @@ import { check } from '../../../engine/check.ts';
 import { knownCurrentMembers } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
 import { composed } from '../../../procedures/remedy.ts';
-import { howToRemove } from '../../../procedures/member-remedies.ts';
+import { howToShrink } from '../../../procedures/member-remedies.ts';
 
 /** Every write waits for a majority. More than five voters make writes slower and improve safety only slightly. */
 export default check({
@@ -11,7 +11,7 @@ export default check({
 	title: 'Cluster has too many voters',
 	remedy: composed(
 		'Use fewer voters, and change one at a time. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
-		howToRemove,
+		howToShrink,
 	),
 	severity: 'warning',
 	isHygiene: true,
