@@ -339,6 +339,25 @@ export const memberStories: readonly Story[] = [
 		],
 	},
 	{
+		variants: [['3.6', 0]],
+		start: version => startCluster({ version }),
+		incidents: [
+			{
+				incident: 'a member is added and started with the state new',
+				async happens(cluster) {
+					const { member } = await cluster.addMember({ isLearner: false, start: false });
+					const initial = cluster.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
+					member.launch([`--initial-cluster=${initial}`, '--initial-cluster-state=new']);
+					await until('it has a cluster ID of its own', async () => member.log().includes('cluster ID mismatch'));
+				},
+				cause: 'etcd/own-cluster',
+				says: /the new member http:\S+ has started a cluster of its own instead of joining/,
+				advises: [/Stop etcd on .* Move the data of .*--initial-cluster-state=existing.*,NAME=.* Replace NAME/],
+				folds: ['etcd/member-not-started', 'etcd/member-unreachable'],
+			},
+		],
+	},
+	{
 		variants: [
 			['3.6', 0],
 			['3.5', 0],
