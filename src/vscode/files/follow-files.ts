@@ -1,7 +1,6 @@
 import { Disposable, workspace, type Uri } from 'vscode';
 import type { App } from '../app.ts';
 import { moveFileAnswers } from './file-answers.ts';
-import { placeAgain } from './manifests.ts';
 import type { PlacedRun } from './own-files.ts';
 import type { SessionRun } from '../session.ts';
 
@@ -17,6 +16,7 @@ export function followFiles(app: App): Disposable {
 	let placing = Promise.resolve();
 	let watcher: Disposable | undefined;
 	const placeEdited = async () => {
+		const { placeAgain } = await import('./manifests.ts');
 		const keys = [...edited];
 		edited.clear();
 		await Promise.all(keys.map(key => replaceRuns(app, key, placeAgain)));
