@@ -195,8 +195,9 @@ describe('A window with the files of two clusters @release', function () {
 	});
 
 	it('keeps the Node and the answers after a reload in an outage', async () => {
-		await staging?.stop();
+		// In this order, because a poll that sees the outage would be the state that is restored.
 		await window.reload();
+		await staging?.stop();
 		await tab('shop').click();
 		await page().locator('a.place', { hasText: 'Node/worker-1' }).first().click();
 		await cursorIsAt('Node.worker-1.yaml', /status:\s"False"/);

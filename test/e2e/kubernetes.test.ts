@@ -292,6 +292,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await openView(window);
 		await fold(/^fleet\/prod/, 'closed');
 		await fold(/^healthy/, 'open');
+		// Its old rows are shown first, and are redrawn when it is live again.
+		await rowOf(window, /^healthy(?!.*(connecting…| ago))/s).waitFor({ timeout: 60_000 });
 		await fold(/^Nodes/, 'open');
 		await rowOf(window, /^cp-1.*control-plane/).waitFor();
 		await cluster?.stop();
