@@ -184,6 +184,62 @@ describe('Recovery', function () {
 		await assertRecovered(cluster);
 	});
 
+	it('does not start members whose database is older than their last raft snapshot, and keeps all keys', async () => {
+		cluster = await startStaticPodCluster();
+		const { hosts } = cluster;
+		const damaged = ['cp-2', 'cp-3'];
+		const startAgain = 'cd /etc/kubernetes; mv etcd.yaml manifests/';
+		for (const host of damaged) {
+			await cluster.stop(host);
+			const member = cluster.member(host);
+			member.manifest = member.manifest.replace('    - --heartbeat', '    - --snapshot-count=5\n$&');
+			const keep = 'cp /var/lib/etcd/member/snap/db /var/lib/old.db; cat >/etc/kubernetes/etcd.yaml';
+			await hosts.run(host, `${keep}; ${startAgain}`, member.manifest);
+			await cluster.etcdctl(['endpoint', 'health']);
+		}
+		const written = await write(cluster, 20);
+		await cluster.etcdctl(['get', 'k000'], ['cp-1']);
+		for (const host of ['cp-1', ...damaged]) {
+			await cluster.crash(host);
+		}
+		// The double of the kubelet keeps no logs of pods.
+		const logs = '/var/log/pods/kube-system_etcd-a/etcd';
+		for (const host of damaged) {
+			await hosts.run(host, `cat /var/lib/old.db >/var/lib/etcd/member/snap/db; ${startAgain}`);
+			const log = (): string => hosts.host(host).etcdLog();
+			while (!log().includes('panic: ')) {
+				await setTimeout(100);
+			}
+			await hosts.run(host, `mount -t tmpfs tmpfs /var/log && mkdir -p ${logs} && cat >${logs}/0.log`, log());
+		}
+		const surveyed = await surveyOf(cluster);
+		const { ways, ranking } = surveyed.decision;
+		assert.deepEqual(
+			ways.map(({ kind, from }) => [kind, from]),
+			[
+				['force-new-cluster', 'cp-1'],
+				['restore-snapshot', undefined],
+			],
+			surveyed.decision.unknown.join(' '),
+		);
+		assert.deepEqual(
+			ranking.map(({ rank }) => rank.obstacles.map(({ kind }) => kind)),
+			[[], ['log-incomplete'], ['log-incomplete']],
+		);
+		assert.deepEqual(
+			surveyed.assessments.map(each => ('look' in each ? each.look?.loggedFault?.kind : undefined)),
+			[undefined, 'damaged', 'damaged'],
+		);
+		const copies = ranking.map(({ rank }) => rank.document);
+		const inspected = (await quorum(['inspect', ...copies])).stdout;
+		assert.match(inspected, /Most complete data: cp-1/);
+		assert.match(inspected, /disk\/database-behind-wal/);
+		assert.equal(inspected.match(/Entries are missing between the database and the WAL/g)?.length, 2);
+		await recover(cluster, surveyed);
+		assert.deepEqual(await keysOf(cluster), written);
+		await assertRecovered(cluster);
+	});
+
 	it('requires manual fencing of an unreachable host, and stops at a host that does not respond', async () => {
 		cluster = await startStaticPodCluster();
 		await write(cluster, 5);
