@@ -3,11 +3,12 @@ import { t } from '../../base/localize.ts';
 import { hasOneMember } from '../../etcd/analysis/whole-cluster.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { HostComponent, HostState } from '../../model/host.ts';
+import type { HostState } from '../../model/host.ts';
 import { kubeconfigOf } from '../analysis/certificates.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { componentIn, placeOfData } from '../analysis/machine.ts';
 import { byHand, findFormerData } from '../analysis/steps.ts';
+import { hasFounded } from '../analysis/founded.ts';
 
 /** On the first node of a new cluster, the kubelet gets its files within seconds of the start of etcd, in any order. */
 const marginMs = 60_000;
@@ -64,12 +65,6 @@ function hasOlderObjects(state: HostState, { namespaces, nodes }: Partial<Facts>
 	const startedAt = componentIn(state, 'etcd')?.process?.startedAt ?? 0;
 	const objects = [...(namespaces?.objects ?? []), ...(nodes?.objects ?? [])];
 	return objects.some(({ metadata }) => Date.parse(metadata.creationTimestamp ?? '') + marginMs < startedAt);
-}
-
-/** After a restore, and with any other data, etcd logs "restarting local member". */
-function hasFounded({ log, flags }: HostComponent): boolean {
-	const isAlone = flags['initial-cluster-state'] !== 'existing' && !flags['initial-cluster']?.includes(',');
-	return isAlone && log?.lines.some(line => line.includes('"msg":"starting local member"')) === true;
 }
 
 /**

@@ -652,6 +652,23 @@ describe('What the cluster and a log say about a host', () => {
 			certificate(state, 'kubelet-client-current.pem').modifiedAt = state.now - day;
 		}
 
+		for (const areRead of [false, true]) {
+			it(`does not reset the other nodes, which have the data, if they were ${areRead ? '' : 'not '}read`, async () => {
+				const { causes, action } = await replay((state, facts) => {
+					const { nodes, pods } = structuredClone(facts);
+					const other = JSON.parse(JSON.stringify(facts.hosts[0]).replaceAll('cp3', 'cp2').replaceAll('0.13', '0.12'));
+					other.state.etcdData.createdAt = state.now - day;
+					end(other.state, 'etcd', 'kube-apiserver');
+					foundCluster(state, facts);
+					Object.assign(facts, { nodes, pods, hosts: [...facts.hosts, ...(areRead ? [other] : [])] });
+					dateObjects(facts, state.now - 9 * minute);
+				});
+				assert.ok(causes.some(({ cause }) => cause === 'kubernetes/node-not-a-member'));
+				assert.match(action, /quorum recover assess/);
+				assert.doesNotMatch(action, /kubeadm reset|\bmv\b|delete node/);
+			});
+		}
+
 		it('names the empty data directory of an older node, and changes nothing', async () => {
 			const { summary, action } = await replay((state, facts) => foundCluster(state, facts));
 			assert.match(summary, /missing on cp3 because etcd started with an empty data directory \/var\/lib\/etcd\./);
