@@ -6,7 +6,7 @@ import type { Collected } from '../engine/collect.ts';
 import { diagnosing } from '../engine/diagnose.ts';
 import { removingSecrets } from '../engine/redact.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
-import { findBetterCopy } from '../etcd/analysis/better-copy.ts';
+import { findBetterCopy } from '../etcd/analysis/copies/better-copy.ts';
 import { withGivenQuota } from '../etcd/analysis/given-quota.ts';
 import { notesOnLocalMembers } from '../etcd/analysis/local-members.ts';
 import { stateOf } from '../etcd/analysis/state.ts';

@@ -40,7 +40,7 @@ function hideIfSecret(word: string, before: string, isDotted: boolean, mask: str
 			? word.replace(/[^/]{20,}/g, segment => (isRandomMix(segment) ? mask : segment))
 			: word;
 	}
-	const isSecret = isRandomMix(word) || (!isDotted && isSecretInOneCase(word.replace(/=+$/, ''), before));
+	const isSecret = isRandomMix(word) || (!isDotted && isSecretInOneCase(word.replace(/={1,2}$/, ''), before));
 	return isSecret && !beforeDigest.test(before) && !/^sha\d{3}-/.test(word) ? mask : word;
 }
 

@@ -108,7 +108,11 @@ const rejectedValue = /: (?:Invalid|Unsupported|Duplicate) value: (\\{0,7})"(.{1
 
 function withoutRejectedSecrets(text: string): string {
 	return text.replace(rejectedValue, (all: string, _: string, value: string, at: number) => {
-		const path = /[\w.[\]-]*$/.exec(text.slice(Math.max(0, at - 100), at))?.[0] ?? '';
+		const path =
+			text
+				.slice(Math.max(0, at - 100), at)
+				.split(/[^\w.[\]-]/)
+				.at(-1) ?? '';
 		const field = path.split(/[.[\]]/).findLast(step => step !== '') ?? '';
 		const isSecret = isSecretName(field) || /\benv\[\d+\]\.value$/.test(path);
 		return isSecret && !/^(?:\\*"|REDACTED$)/.test(value) ? all.slice(0, -value.length) + removed : all;

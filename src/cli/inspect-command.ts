@@ -8,9 +8,8 @@ import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
 import { version } from './product.ts';
-import { revealOf } from './reveal.ts';
 import { terminalHost } from './terminal.ts';
-import { isReaderGone, notify, showStatus, write } from './print.ts';
+import { isReaderGone, notify, revealOf, showStatus, write } from './print.ts';
 
 interface InspectFlags {
 	readonly bucket?: string;

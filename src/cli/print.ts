@@ -2,6 +2,7 @@ import { escapeLine, escapeText } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
+import type { Reveal } from '../storage/format/decoded-value.ts';
 
 /** Prints a text of several lines, or writes it to a file. */
 export async function print(text: string, output?: string): Promise<void> {
@@ -64,4 +65,9 @@ export function ignoreClosedPipe(): void {
 			throw error;
 		}
 	});
+}
+
+/** A script that reads a pipe or a file must not get a value with a part missing. */
+export function revealOf({ reveal = false }: { readonly reveal?: boolean }): Reveal {
+	return reveal || (process.stdout.isTTY ? false : 'inside-values');
 }

@@ -3,7 +3,7 @@ import { ExpectedError } from '../../src/base/errors.ts';
 import type { Executors, Seen } from '../../src/operations/executor.ts';
 import type { EtcdCondition, LogCondition, SshCondition, Step } from '../../src/operations/plan.ts';
 import type { Assessment } from '../../src/operations/recovery/assessment.ts';
-import { LogComparison } from '../../src/operations/recovery/log-comparison.ts';
+import { LogComparison } from '../../src/operations/recovery/changes/log-comparison.ts';
 import { databaseOf, diskOf, logOf, membersOf } from './disks.ts';
 import { clusterId, ids } from './facts.ts';
 import { lookWith } from './host-answers.ts';

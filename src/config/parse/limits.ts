@@ -30,7 +30,6 @@ export function parseYaml(text: string, more: ParseOptions & DocumentOptions = {
 	checkText(text);
 	const parsed = parseAllDocuments(text, { ...options, ...more });
 	const documents = Array.isArray(parsed) ? parsed : [];
-	checkStack(documents);
 	checkAliases(text, documents);
 	return documents;
 }
@@ -72,7 +71,6 @@ export function* parseYamlInSteps(
 		}
 	}
 	document.errors.sort((a, b) => a.pos[0] - b.pos[0]);
-	checkStack([document]);
 	checkAliases(text, [document]);
 	return document;
 }
@@ -107,23 +105,12 @@ function* tokensOf(text: string): Generator<void, CST.Token[]> {
 }
 
 function checkText(text: string): void {
-	if (Math.max(flowDepth(text), blockDepth(text)) > maxDepth || /(?:[-?:][ \t]+){500}/.test(text)) {
-		throw tooDeep();
+	if (flowDepth(text) + blockDepth(text) > maxDepth || /(?:[-?:][ \t]+){500}/.test(text)) {
+		throw new ExpectedError(t('The YAML is nested deeper than {0} levels.', maxDepth));
 	}
 	if ((text.match(/[\s,[:]\*\w/g)?.length ?? 0) > maxAliases) {
 		throw new ExpectedError(t('The YAML has more than {0} aliases.', maxAliases));
 	}
-}
-
-/** Brackets inside of deep indentation can exhaust the stack, although each is within the limit. */
-function checkStack(documents: readonly Document[]): void {
-	if (documents.some(({ errors }) => errors.some(({ code }) => code === 'RESOURCE_EXHAUSTION'))) {
-		throw tooDeep();
-	}
-}
-
-function tooDeep(): ExpectedError {
-	return new ExpectedError(t('The YAML is nested deeper than {0} levels.', maxDepth));
 }
 
 function checkAliases(text: string, documents: readonly Document[]): void {

@@ -9,7 +9,7 @@ import { spareVotes, tallyVotes } from '../analysis/quorum.ts';
 import { listedMember } from '../analysis/votes.ts';
 import { dataDirWords, memberFolders, type FolderFacts } from './member-folders.ts';
 import { etcdctl, hostOf, quorum, respondingVoters, stampOf, start, stop } from './steps.ts';
-import { contentsAt, isMore } from '../analysis/contents.ts';
+import { contentsAt, isMore } from '../analysis/copies/contents.ts';
 
 export type MemberFacts = Pick<Facts, 'statuses' | 'memberLists' | 'now'> &
 	Partial<Pick<Facts, 'metrics'>> &

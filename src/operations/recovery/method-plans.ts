@@ -21,7 +21,7 @@ import {
 	type LeftOut,
 } from './force-plan.ts';
 import { prepareSteps, restorableNotes, restoreRankOf, restoreSteps, type RestorableFile } from './restore-plan.ts';
-import { allUnchanged, withSameMember, type Reading } from './readings.ts';
+import { allUnchanged, withSameMember, type Reading } from './changes/readings.ts';
 import { inPart, namesOf } from './step-parts.ts';
 import { reasonFor, type Reached } from './left-out.ts';
 import { checkAll, lastSteps, rejoinAll, stopAll, withApiServer } from './phases.ts';

@@ -12,7 +12,7 @@ import {
 	spaceStep,
 	type LeftOut,
 } from './force-plan.ts';
-import { unchanged, type Reading } from './readings.ts';
+import { unchanged, type Reading } from './changes/readings.ts';
 import { etcdCondition, inPart, namesOf } from './step-parts.ts';
 
 /** The other members receive a database of `databaseBytes`. The data of `cleared` is moved aside. */

@@ -18,7 +18,7 @@ import {
 	stopStep,
 } from './rancher-steps.ts';
 import { newTokenSteps, storedTokenFile, tokenSteps } from './rancher-token.ts';
-import { allUnchanged, readingsOf, unchanged, withSameMember, type Reading } from './readings.ts';
+import { allUnchanged, readingsOf, unchanged, withSameMember, type Reading } from './changes/readings.ts';
 import { restorableNotes, type RestorableFile } from './restore-plan.ts';
 import { namesOf } from './step-parts.ts';
 

@@ -5,7 +5,7 @@ import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import type { Decision, Method, Way } from './decide.ts';
 import { rancherPlan } from './rancher-plan.ts';
 import { serversOf } from './rancher-server.ts';
-import { readingsOf } from './readings.ts';
+import { readingsOf } from './changes/readings.ts';
 import { unusedMembers } from './unused-members.ts';
 import { requiresClientCertificate } from '../../model/flags.ts';
 import { forgottenVoters, leftOut } from './left-out.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { findBetterCopy } from '../../../src/etcd/analysis/better-copy.ts';
+import { findBetterCopy } from '../../../src/etcd/analysis/copies/better-copy.ts';
 import { manual } from '../../../src/model/action.ts';
 import { unknownInstallation } from '../../../src/procedures/installation.ts';
 import { requireProof } from '../../../src/procedures/proof.ts';

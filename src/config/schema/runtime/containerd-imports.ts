@@ -77,7 +77,7 @@ function cleanPath(path: string): string {
 
 /** The parts of a pattern of Go's `filepath.Match`: a class, an escaped character, or any other one. */
 export function patternParts(pattern: string): string[] {
-	return pattern.match(/\[[^\]]{1,100}\]|\\?[^]/g) ?? [];
+	return pattern.match(/\[[^\]]{1,30}\]|\\?[^]/g) ?? [];
 }
 
 function isMatch(pattern: string, path: string): boolean {

@@ -25,7 +25,7 @@ import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { keepOneMember } from '../../steps/keep-one-member.ts';
 import { replaceTogether } from '../../steps/replace-together.ts';
 import { awaitVoters, respondingVoters, saveSnapshot } from '../../steps/steps.ts';
-import { contentsAt } from '../../analysis/contents.ts';
+import { contentsAt } from '../../analysis/copies/contents.ts';
 
 type Lists = Pick<Facts, 'memberLists'>;
 

@@ -8,7 +8,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { contentsInWords, joinFlags, moveDataAside, type MemberFacts } from '../../steps/member-steps.ts';
 import { etcdctl, names, saveSnapshot, start, stop } from '../../steps/steps.ts';
-import { contentsAt } from '../../analysis/contents.ts';
+import { contentsAt } from '../../analysis/copies/contents.ts';
 
 interface Seat extends StepMember {
 	/** Its `--name` in the joined cluster. */

@@ -13,7 +13,7 @@ import { parseWalName, walItems } from '../../../storage/format/wal/wal-log.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 import type { Executor, Seen } from '../../executor.ts';
 import type { LogCondition } from '../../plan.ts';
-import { LogComparison } from '../../recovery/log-comparison.ts';
+import { LogComparison } from '../../recovery/changes/log-comparison.ts';
 
 /** Reads the end of a member's WAL again, through a copy below `folder` that it then deletes. Read-only on the hosts. */
 export function logExecutor(

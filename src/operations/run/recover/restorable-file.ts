@@ -18,6 +18,7 @@ import { trailerOf } from '../../../storage/inspect/hash.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
 import { openEtcdPath, type EtcdPath } from '../../../storage/node/open-packed.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
 
 /** Verifies a snapshot or member database completely. Throws if it should not be restored. */
 export async function restorableFile(
@@ -64,9 +65,11 @@ export async function verifiedFile(
 async function verifiedSqlite(opened: EtcdPath, target: Target, signal: AbortSignal): Promise<RestorableFile> {
 	const { sqlite } = await sqliteDiskOf(target, signal);
 	if (sqlite?.hasOpenJournal) {
-		throw new ExpectedError(
-			`${describeOpenJournal(target.databasePath)} ${t('Run `quorum inspect` on it for the steps.')}`,
-		);
+		const next = forFrontEnd({
+			commandLine: t('Run `quorum inspect` on it for the steps.'),
+			editor: t('Open the file for the steps.'),
+		});
+		throw new ExpectedError(`${describeOpenJournal(target.databasePath)} ${next}`, { next: 'open-database' });
 	}
 	demandUndamaged(target);
 	const { sizeBytes = 0, revision = 0, keySpace, tokenHashes, lacksWal = false } = sqlite ?? {};

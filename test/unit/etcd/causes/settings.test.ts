@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { allCauses, allChecks } from '../../../../src/app/checks-for.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { diagnose } from '../../../../src/engine/diagnose.ts';
-import { findBetterCopy } from '../../../../src/etcd/analysis/better-copy.ts';
+import { findBetterCopy } from '../../../../src/etcd/analysis/copies/better-copy.ts';
 import { explain, type ExplainedCause } from '../../../../src/engine/explain.ts';
 import { stateOf } from '../../../../src/etcd/analysis/state.ts';
 import { explainLog } from '../../../../src/logs/explain.ts';

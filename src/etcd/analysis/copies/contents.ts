@@ -1,6 +1,6 @@
-import type { Facts } from '../../model/facts.ts';
-import { answersOf } from '../../model/reply.ts';
-import { newestOf, sampleValue } from './counters.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { newestOf, sampleValue } from '../counters.ts';
 
 export type ContentFacts = Pick<Facts, 'statuses'> & Partial<Pick<Facts, 'metrics'>>;
 

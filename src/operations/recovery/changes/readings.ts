@@ -1,7 +1,7 @@
-import type { SshHost } from '../../net/ssh/ssh-host.ts';
-import type { LogCondition, Premise, Step } from '../plan.ts';
-import { dataStateOf, isAssessed, mayHaveLeader, type Assessed, type Assessment } from './assessment.ts';
-import { findSaved } from './save-present.ts';
+import type { SshHost } from '../../../net/ssh/ssh-host.ts';
+import type { LogCondition, Premise, Step } from '../../plan.ts';
+import { dataStateOf, isAssessed, mayHaveLeader, type Assessed, type Assessment } from '../assessment.ts';
+import { findSaved } from '../save-present.ts';
 
 /** What a plan has read on a host, as a condition that holds while it is still true. */
 export interface Reading {

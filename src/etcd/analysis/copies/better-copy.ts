@@ -1,13 +1,13 @@
-import type { Step, StepMember } from '../../model/action.ts';
-import type { Facts } from '../../model/facts.ts';
-import { quorumOf } from '../../model/members.ts';
-import { answersOf, isOmitted } from '../../model/reply.ts';
-import { discardsData } from '../../procedures/intent.ts';
-import { findKept, type BetterCopy } from '../../procedures/proof.ts';
-import { ofCluster } from './cluster.ts';
+import type { Step, StepMember } from '../../../model/action.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { quorumOf } from '../../../model/members.ts';
+import { answersOf, isOmitted } from '../../../model/reply.ts';
+import { discardsData } from '../../../procedures/intent.ts';
+import { findKept, type BetterCopy } from '../../../procedures/proof.ts';
+import { ofCluster } from '../cluster.ts';
 import { hasMoreThan, type ContentFacts } from './contents.ts';
-import { isDown, votersOf } from './quorum.ts';
-import { listedMember } from './votes.ts';
+import { isDown, votersOf } from '../quorum.ts';
+import { listedMember } from '../votes.ts';
 
 type CopyFacts = ContentFacts & Pick<Facts, 'memberLists'> & Partial<Facts>;
 

@@ -1,10 +1,10 @@
-import { t } from '../../base/localize.ts';
-import type { RaftEntry, WalMetadata } from '../../storage/format/wal/raft-entry.ts';
-import type { WalItem } from '../../storage/format/wal/wal-log.ts';
-import { printable } from '../../storage/inspect/printable.ts';
-import type { Seen } from '../executor.ts';
-import type { LogCondition } from '../plan.ts';
-import { isBookkeeping } from './losses.ts';
+import { t } from '../../../base/localize.ts';
+import type { RaftEntry, WalMetadata } from '../../../storage/format/wal/raft-entry.ts';
+import type { WalItem } from '../../../storage/format/wal/wal-log.ts';
+import { printable } from '../../../storage/inspect/printable.ts';
+import type { Seen } from '../../executor.ts';
+import type { LogCondition } from '../../plan.ts';
+import { isBookkeeping } from '../losses.ts';
 
 interface Entry {
 	readonly index: number;
