@@ -65,9 +65,11 @@ describe('A window with a faulty cluster', () => {
 		await window.screenshot('clusters-before');
 	});
 
-	it('shows members, findings and the page after "Diagnose etcd"', async () => {
+	it('shows members, findings and the page after "Diagnose etcd"', async function () {
+		// The first diagnosis loads the rules and the first page of the window, beside the other suites.
+		this.timeout(150_000);
 		await window.runCommand('Quorum: Diagnose etcd');
-		await webviewOf(window).locator('header', { hasText: 'diagnosed at' }).waitFor();
+		await webviewOf(window).locator('header', { hasText: 'diagnosed at' }).waitFor({ timeout: 90_000 });
 		await window.screenshot('diagnosed');
 		assert.match(await rowOf(window, /^cp-2/).innerText(), /follower|leader/);
 		assert.match(await rowOf(window, /^cp-3/).innerText(), /learner/);

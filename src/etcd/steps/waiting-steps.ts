@@ -45,7 +45,7 @@ export function bootstrapAgain(
 	return [
 		manual(
 			t(
-				'Continue only if this is a new cluster: `quorum inspect` must show no keys in the data directory of any member. If they have keys, stop here: they were restored with different values of --initial-cluster or its token, and that restore must be repeated with equal ones.',
+				'Continue only if this is a new cluster: `quorum inspect DATA_DIR keys` must show no keys in the data directory of any member. If they have keys, stop here: they were restored with different values of --initial-cluster or its token, and that restore must be repeated with equal ones.',
 			),
 			{ isProof: true },
 		),

@@ -66,7 +66,7 @@ async function verifiedSqlite(opened: EtcdPath, target: Target, signal: AbortSig
 	const { sqlite } = await sqliteDiskOf(target, signal);
 	if (sqlite?.hasOpenJournal) {
 		const next = forFrontEnd({
-			commandLine: t('Run `quorum inspect` on it for the steps.'),
+			commandLine: t('Run `quorum inspect FILE` on it for the steps.'),
 			editor: t('Open the file for the steps.'),
 		});
 		throw new ExpectedError(`${describeOpenJournal(target.databasePath)} ${next}`, { next: 'open-database' });
