@@ -150,7 +150,7 @@ describe('A connection and the keys of its cluster @release', function () {
 		await pick('TLS with a folder');
 		await asks('Select the folder');
 		// The dialog of VS Code overwrites its input when it has listed the first folder.
-		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: /^\.\.$/ }).waitFor();
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: '..' }).first().waitFor();
 		await input().fill(`${pki.dir}/`);
 		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
 		await asks('CN=other');
