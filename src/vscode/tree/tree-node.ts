@@ -1,7 +1,7 @@
 import { type TreeItem, EventEmitter, type Event, type TreeDataProvider } from 'vscode';
 import type { Ending } from '../emitter.ts';
-import { Answers } from './answers.ts';
 import { DrawnRows, type Parent, type TreeNode } from './drawn-rows.ts';
+import { Redraws } from './redraws.ts';
 
 export type { TreeNode };
 
@@ -18,10 +18,10 @@ export interface ClusterRow extends TreeNode {
 /** A tree below `roots`. Each of `changes` reloads all nodes; stable IDs keep them expanded. */
 export class Tree implements TreeDataProvider<TreeNode> {
 	readonly #root: Parent;
-	readonly #changed = new EventEmitter<TreeNode | undefined>();
-	readonly onDidChangeTreeData: Event<TreeNode | undefined> = this.#changed.event;
-	readonly #answers = new Answers();
-	protected readonly drawn = new DrawnRows(node => void this.#redraw(node));
+	readonly #changed = new EventEmitter<TreeNode[] | undefined>();
+	readonly onDidChangeTreeData: Event<TreeNode[] | undefined> = this.#changed.event;
+	readonly #redraws = new Redraws<Parent>(nodes => this.#redraw(nodes));
+	protected readonly drawn = new DrawnRows(node => this.#redraws.add(node));
 
 	constructor(roots: () => TreeNode[] | Promise<TreeNode[]>, changes: readonly ((listener: () => void) => Ending)[]) {
 		this.#root = { children: roots };
@@ -43,16 +43,15 @@ export class Tree implements TreeDataProvider<TreeNode> {
 	}
 
 	getChildren(node?: TreeNode): Promise<TreeNode[]> {
-		return this.#answers.track(this.listChildren(node));
+		return this.#redraws.track(this.listChildren(node));
 	}
 
 	protected listChildren(node?: TreeNode): Promise<TreeNode[]> {
 		return this.drawn.drawChildren(node ?? this.#root);
 	}
 
-	async #redraw(node: Parent): Promise<void> {
-		await this.#answers.untilDelivered();
+	#redraw(nodes: Parent[]): void {
 		// Every parent except the root is a node.
-		this.#changed.fire(node === this.#root ? undefined : (node as TreeNode));
+		this.#changed.fire(nodes.includes(this.#root) ? undefined : (nodes as TreeNode[]));
 	}
 }
