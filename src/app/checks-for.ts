@@ -13,6 +13,7 @@ import type { CommandWriter } from '../engine/commands.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { stateOf } from '../etcd/analysis/state.ts';
+import { findEmptyFounders } from '../host/analysis/founded.ts';
 import { notesOnHosts, summarizeHosts } from '../host/analysis/summary.ts';
 import { findAccessLimits } from '../kubernetes/analysis/etcd/access-limits.ts';
 import { findAlreadyDown } from '../kubernetes/analysis/etcd/already-down.ts';
@@ -89,6 +90,7 @@ export function* chooseRules(
 			? [etcdPodFails, ...etcdCauses.map(causeInSet)]
 			: [...allCauses, ...(facts.logs?.length ? logCauses : [])],
 		refutations,
+		emptyFounders: findEmptyFounders(facts),
 		stopsWorkload: findings => stopsWorkload(facts, findings),
 		limits: findAccessLimits(collected),
 		notes: [

@@ -99,7 +99,7 @@ export function* judging(
 	const collected = { ...given, facts };
 	const caFile = access?.etcd?.caFile ?? '';
 	const writer = commandWriter({ ...facts, caFile }, access);
-	const { checks, notes: notesOfRules = [], ...rules } = yield* chooseRules(collected, writer, only);
+	const { checks, notes: notesOfRules = [], emptyFounders, ...rules } = yield* chooseRules(collected, writer, only);
 	const state = stateOf(facts);
 	const off = checks.filter(check => !isEnabled(check, settings)).map(({ id }) => id);
 	const notes = [
@@ -126,7 +126,7 @@ export function* judging(
 		notes,
 		writer,
 		findCopy: steps => {
-			const copy = findBetterCopy(steps, facts);
+			const copy = findBetterCopy(steps, facts, emptyFounders);
 			return copy === 'known' && (source.isSaved || facts.savedObjects) ? 'unseen' : copy;
 		},
 		votes: votesOf(facts),

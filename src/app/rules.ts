@@ -13,6 +13,8 @@ export interface Rules extends Pick<
 	'causes' | 'refutations' | 'stopsWorkload' | 'limits' | 'kubernetes' | 'hostSummary' | 'notes'
 > {
 	readonly checks: readonly Check[];
+	/** The members whose hosts show that they have started a cluster without its data. */
+	readonly emptyFounders?: readonly string[];
 }
 
 /** Works in steps, because it can read thousands of objects. */

@@ -46,7 +46,7 @@ export interface About extends Pick<Report, Described> {
 	/** Whether the findings of a cause leave a workload without a ready pod. */
 	readonly stopsWorkload?: (findings: readonly Finding[]) => boolean;
 	readonly writer?: CommandWriter;
-	/** Missing if the facts are not those of a cluster as it is now. */
+	/** Without it, Quorum cannot look for a better copy, as with a paste. */
 	readonly findCopy?: CopyFinder | undefined;
 	readonly leadFinder?: LeadFinder | undefined;
 	readonly limits?: AccessLimits | undefined;

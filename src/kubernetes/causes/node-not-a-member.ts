@@ -11,9 +11,6 @@ import { installationOf } from '../../procedures/find-installation.ts';
 import { isManaged } from '../../procedures/vendor.ts';
 import { membershipOf, type EtcdNode } from '../analysis/etcd/former-members.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
-import { isFoundedBesideData } from '../../host/analysis/founded.ts';
-import { machinesOf } from '../../host/analysis/machine.ts';
-import { compareAllHosts } from '../../etcd/steps/member-steps.ts';
 
 /** A node that is no longer a member must not start with its old data, whatever else is wrong with it. So this cause replaces all others about it. */
 export default cause({
@@ -37,27 +34,22 @@ export default cause({
 		const found = installationOf(facts, first.name);
 		// kubeadm joins only a node that also has the control plane.
 		const installation = isManaged(found) ? found : ({ kind: first.isStacked ? 'kubeadm' : 'unknown' } as const);
-		// A cluster that started empty lists nobody else, and then these nodes have the only data.
-		const hasStartedEmpty =
-			findings.some(({ check }) => check === 'host/data-new') || isFoundedBesideData(machinesOf(facts.hosts ?? []));
 		yield {
 			because:
 				names.length === 1
 					? t('{0} has an etcd pod or data, but is no longer a member', first.name)
 					: t('{0} have an etcd pod or data, but are no longer members', namesOf(names)),
 			evidence: [t('The member list contains only {0}.', namesOf(members.map(({ name, id }) => name || id)))],
-			action: hasStartedEmpty
-				? [compareAllHosts()]
-				: rejoinHostSteps(former, installation, hostOfMember(listedMember(member)), facts.now ?? 0),
+			action: rejoinHostSteps(former, installation, hostOfMember(listedMember(member)), facts.now ?? 0),
 			reliesOn: { noSplitBrain: true },
 			impact: 'redundancy',
 			explains: findings.filter(finding => !isOfWholeCluster(finding) && former.some(node => isAbout(finding, node))),
 			offLimits: {
 				aliases: new Set(former.flatMap(({ aliases }) => aliases)),
 				warning: t('Leave out {0}: no longer in the member list of etcd.', allNamesOf(names)),
-				remedy: hasStartedEmpty
-					? compareAllHosts().text
-					: t('Do not start the kubelet or etcd of this node with its old data. Join the node again instead.'),
+				remedy: t(
+					'Do not start the kubelet or etcd of this node with its old data. Follow the steps of the cause instead.',
+				),
 			},
 		};
 	},

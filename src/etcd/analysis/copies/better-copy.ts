@@ -11,15 +11,22 @@ import { listedMember } from '../votes.ts';
 
 type CopyFacts = ContentFacts & Pick<Facts, 'memberLists'> & Partial<Facts>;
 
-/** Whether the members that stay after these steps have responded, and have at least the data that the steps discard. */
-export function findBetterCopy(steps: readonly Step[], given: Partial<Facts>): BetterCopy {
+/**
+ * Whether the members that stay after these steps have responded, and have at least the data that the steps discard.
+ * `emptyFounders` names those that are known to have started a cluster without data.
+ */
+export function findBetterCopy(
+	steps: readonly Step[],
+	given: Partial<Facts>,
+	emptyFounders: readonly string[] = [],
+): BetterCopy {
 	const facts = { statuses: [], memberLists: [], ...given };
 	const kept = findKept(steps);
 	const losing = steps
 		.filter(discardsData)
 		.flatMap(step => listAffected(step, facts))
 		.filter(member => !kept?.some(({ endpoint }) => endpoint === member.endpoint));
-	return kept ? findInMembers(kept, losing, facts) : findInCluster(losing, facts);
+	return kept ? findInMembers(kept, losing, facts) : findInCluster(losing, facts, emptyFounders);
 }
 
 /** A removal can name its member only in its command. */
@@ -40,7 +47,7 @@ function findInMembers(kept: readonly StepMember[], losing: readonly StepMember[
 }
 
 /** A quorum with a leader has every acknowledged write, unless it was started with other data. */
-function findInCluster(losing: readonly StepMember[], facts: CopyFacts): BetterCopy {
+function findInCluster(losing: readonly StepMember[], facts: CopyFacts, emptyFounders: readonly string[]): BetterCopy {
 	const voters = votersOf(facts);
 	if (voters.length === 0) {
 		const asked = facts.statuses.filter(reply => !isOmitted(reply));
@@ -51,7 +58,8 @@ function findInCluster(losing: readonly StepMember[], facts: CopyFacts): BetterC
 	const led = staying.filter(({ state }) => state === 'answered');
 	const answers = answersOf(ofCluster(facts.statuses, facts.statuses));
 	const kept = answers.filter(({ answer }) => led.some(({ member }) => member.id === answer.memberId));
-	if (losing.some(member => hasMoreThan(member, kept, facts))) {
+	const hasStartedEmpty = led.some(({ member }) => emptyFounders.includes(member.name));
+	if (hasStartedEmpty || losing.some(member => hasMoreThan(member, kept, facts))) {
 		return 'missing';
 	}
 	const quorum = quorumOf(voters.length);
