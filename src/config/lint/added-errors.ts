@@ -63,13 +63,15 @@ function textKey({ check, data }: Finding): string {
 	return JSON.stringify([check, data]);
 }
 
-/** The key or the scalar that a finding marks. */
+/** The key or the scalar that a finding marks. A migration writes an empty value as an empty string. */
 function findMarkedText({ anchor }: Finding, documents: readonly ConfigDocument[]): string | undefined {
 	if (anchor?.kind !== 'field') {
 		return undefined;
 	}
 	const document = documents.find(({ id }) => id === anchor.document);
-	return anchor.part === 'key' ? String(anchor.path.at(-1)) : document && textAt(rootOf(document), ...anchor.path);
+	return anchor.part === 'key'
+		? String(anchor.path.at(-1))
+		: document && (textAt(rootOf(document), ...anchor.path) ?? '');
 }
 
 /** Says what else must change. */

@@ -24,6 +24,11 @@ describe('migrating kubeadm files', () => {
 		assert.equal(migrated(before), after);
 	});
 
+	it('does not take the error of an empty value for a new one', () => {
+		const head = 'kind: ClusterConfiguration\nkubernetesVersion: v1.36.1\n';
+		assert.match(migrated(`${v3}${head}apiServer: {extraArgs: {v: }}\n`), /name: v, value: ""/);
+	});
+
 	it('moves the control plane timeout to InitConfiguration, with its comments', () => {
 		const init = `${v3}kind: InitConfiguration\nnodeRegistration:\n  name: a\n`;
 		const before = `${v3}kind: ClusterConfiguration\napiServer:\n  # slow\n  timeoutForControlPlane: 8m0s # disks\nclusterName: x\n---\n${init}`;
