@@ -1,5 +1,5 @@
 /** The suites of tests, and the sizes that they belong to. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { allEtcdVersions, defaultEtcdVersion } from './setup/etcd.mjs';
 import { root } from './setup/paths.mjs';
@@ -72,7 +72,11 @@ export const suites = {
 	released: { size: 'quick', args: mocha('test/released/*.test.ts') },
 	busy: {
 		size: 'integration',
-		files: [quickMatrix, `${faultMatrix}/incidents.test.ts`, 'test/servers/metrics.test.ts'],
+		files: [
+			quickMatrix,
+			...['incidents', 'sign-in-storm'].map(name => `${faultMatrix}/${name}.test.ts`),
+			...['metrics', 'followed-routes', 'host-connections'].map(name => `test/servers/${name}.test.ts`),
+		],
 		only: '@alone',
 		needs: allEtcd,
 		independent: true,
@@ -161,6 +165,12 @@ function titlePattern({ size, only, without, isRelease }, file) {
 	return `^${required.map(each => `(?=.*(?:${each}))`).join('')}${excluded.map(each => `(?!.*(?:${each}))`).join('')}`;
 }
 
+/** Whether all tests of a file are in blocks with this tag. Loading it only to find no test takes a second or two. */
+function hasOnlyTagged(file, tag) {
+	const statements = readFileSync(join(root, file), 'utf8').match(/^(?:for |if |await |\w+\().*/gm) ?? [];
+	return statements.length > 0 && statements.every(line => line.startsWith('describe(') && line.includes(tag));
+}
+
 /** The processes that run these suites. */
 export function listJobs(selected) {
 	return selected.flatMap(suite => {
@@ -168,7 +178,8 @@ export function listJobs(selected) {
 			const grep = suite.only === undefined ? undefined : titlePattern(suite);
 			return [{ suite, name: suite.name, args: suite.args, grep }];
 		}
-		const files = [...new Set(suite.files.flatMap(listFiles))];
+		const all = [...new Set(suite.files.flatMap(listFiles))];
+		const files = all.filter(file => suite.isRelease || !hasOnlyTagged(file, '@release'));
 		return files.map(file => ({ suite, name: file, args: mocha(file), grep: titlePattern(suite, file) }));
 	});
 }

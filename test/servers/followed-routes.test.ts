@@ -27,7 +27,7 @@ function assertIsBack({ report, causes, shown }: Awaited<ReturnType<typeof diagn
 	assert.ok(!idsOf(report).includes('etcd/member-unreachable'), shown);
 }
 
-describe('Members are followed through their hosts @release', function () {
+describe('Members are followed through their hosts @alone @release', function () {
 	this.timeout(120_000);
 	let cluster: StaticPodCluster;
 	before(async () => {

@@ -7,7 +7,8 @@ import { diagnose, idsOf, verdictOf } from '../support/command-line.ts';
 import { hostNames, startNetworkedHosts, type NetworkedHosts } from '../support/networked-hosts.ts';
 import { makePki } from '../support/pki.ts';
 
-describe('The connections between hosts with real etcd, systemd and sshd @release', function () {
+// On a busy machine, an attempt to connect can reach its time limit and then has no outcome.
+describe('The connections between hosts with real etcd, systemd and sshd @alone @release', function () {
 	this.timeout(120_000);
 	let all: NetworkedHosts;
 	const undo: (() => Promise<unknown>)[] = [];

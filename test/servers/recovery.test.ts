@@ -292,7 +292,9 @@ describe('Recovery', function () {
 	});
 
 	for (const way of ['force-new-cluster', 'restore-snapshot'] as const) {
-		it(`resumes with the same result after it is killed at each step: ${way} @release`, async () => {
+		it(`resumes with the same result after it is killed at each step: ${way} @release`, async function () {
+			// About twenty processes, each of which reads all hosts again.
+			this.timeout(600_000);
 			const isRestore = way === 'restore-snapshot';
 			// The restore uses systemd, so that the steps for both supervisors are killed.
 			cluster = await startStaticPodCluster(

@@ -13,8 +13,8 @@ const kinds = [...new Set(objects.map(({ kind }) => kind.toLowerCase()))].filter
 );
 const withTables = kinds.filter(kind => !/^(?:endpointslice|networkpolicy|limitrange|poddisruptionbudget)$/.test(kind));
 
-/** The API has no such field or leaves it out, or the text shows it less exactly. */
-const inexact = /\/uid$|Timestamp$|\/renewTime$|\/printed\//;
+/** The API has no such field or leaves it out, or the text shows it less exactly. An autoscaler has its TARGETS as a message. */
+const inexact = /\/uid$|Timestamp$|\/renewTime$|\/printed\/|^HorizontalPodAutoscaler.*\/message$/;
 
 // To renew the fixtures, set QUORUM_RECORD_TRANSCRIPTS to test/fixtures/transcripts. QUORUM_KUBECTL names another kubectl.
 describe('the output of a real kubectl @release', function () {

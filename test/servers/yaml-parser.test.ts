@@ -23,9 +23,14 @@ describe('syntax errors compared to the YAML parser of Kubernetes @release', fun
 			const output = execFileSync(file, { input: JSON.stringify(texts), encoding: 'utf8', timeout: 60_000 });
 			return (JSON.parse(output) as string[]).map(error => error !== '');
 		};
-		// Other parsers read JSON and embedded YAML, and a slip at `{{` can leave a placeholder for a template.
-		const isForParser = (slip: Slip) =>
-			!slip.file.endsWith('.json') && !isInBlock(slip) && !slip.text.split('\n')[slip.line - 1]?.includes('{{ ');
+		// Other parsers read JSON and embedded YAML, and a slip at `{{`, or an open quote before it, can leave a placeholder for a
+		// template. Lint then says that it could not check the file.
+		const exposesPlaceholder = ({ text, line, name }: Slip) =>
+			text
+				.split('\n')
+				.slice(line - 1, name.includes('quote') ? undefined : line)
+				.some(each => each.includes('{{ '));
+		const isForParser = (slip: Slip) => !slip.file.endsWith('.json') && !isInBlock(slip) && !exposesPlaceholder(slip);
 		const slips = someSlips(Number(process.env['QUORUM_SLIPS'] ?? 1500), isForParser);
 		const isRefused = refuses(slips.map(({ text }) => text));
 		refused = slips.filter((_slip, index) => isRefused[index]);

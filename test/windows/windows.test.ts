@@ -38,6 +38,8 @@ describe('Node.js for Windows, under Wine', () => {
 			bundle: true,
 			platform: 'node',
 			target: 'node20',
+			// The CommonJS build of jsonc-parser cannot be bundled.
+			mainFields: ['module', 'main'],
 		});
 		const { code, output } = await run([node, 'C:\\script.cjs']);
 		assert.equal(code, 0, output);

@@ -7,7 +7,7 @@ import { settle } from './scene.ts';
 const findingsIn = ({ verdicts }: JsonReport) =>
 	verdicts.flatMap(({ check, findings = [] }) => findings.map(({ severity }) => ({ check, severity })));
 
-describe('A storm of logins @release', function () {
+describe('A storm of logins @alone @release', function () {
 	this.timeout(120_000);
 
 	it('is the only cause of what the busy member shows', () =>
