@@ -13,6 +13,7 @@ import { loadMessage, loadsOf, type Load } from '../../analysis/client-load.ts';
 import { increaseOf, sampleValue } from '../../analysis/counters.ts';
 import { requestsByResource } from '../../analysis/load-by-resource.ts';
 import { findingsAbout, findingsOfMember, isAtEndpoint, nameOf } from '../../analysis/names.ts';
+import { followingFrom } from '../../analysis/symptoms.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { findClient } from '../../steps/client-steps.ts';
 import clientLoad from '../../checks/performance/client-load.ts';
@@ -39,9 +40,15 @@ const consequences: Readonly<Record<string, readonly CheckId[]>> = {
 	maintenance: ['etcd/open-read-transactions', 'etcd/defragmentation-running'],
 };
 
-/** All other clients wait behind a load of this kind that is a fault by itself. So do the requests of Quorum, as if packets were lost. */
+/** All other clients wait behind a load of this kind that is a fault by itself. So do Quorum and the followers, as if packets were lost. */
 const whileQueued: Readonly<Record<string, readonly CheckId[]>> = {
-	signIns: ['etcd/read-fails', 'etcd/health-failing', 'etcd/packets-lost'],
+	signIns: [
+		'etcd/read-fails',
+		'etcd/health-failing',
+		'etcd/packets-lost',
+		'etcd/process-pauses',
+		'etcd/read-indexes-failing',
+	],
 };
 
 const needsNoMemory = ['watchRestarts', 'signIns', 'locks'];
@@ -81,16 +88,15 @@ export function explainLoad(
 	[load, ...others]: readonly [Load, ...Load[]],
 	own: readonly Finding[],
 	findings: readonly Finding[],
-	{ apiServerMetrics }: Partial<Facts>,
+	{ apiServerMetrics, statuses = [] }: Partial<Facts>,
 ): Explanation<ManualStep> & { readonly explains: readonly Finding[] } {
 	const { reply, second } = load.watch;
 	const replies = [load, ...others].map(({ watch }) => watch.reply);
-	const caused = [
-		...loadSymptoms,
-		...(consequences[load.kind] ?? []),
-		...((own.length > 0 && whileQueued[load.kind]) || []),
-	];
-	const following = findingsAbout(findings, replies).filter(({ check }) => caused.includes(check));
+	const queued = (own.length > 0 && whileQueued[load.kind]) || [];
+	const caused = [...loadSymptoms, ...(consequences[load.kind] ?? []), ...queued];
+	const affected =
+		queued.length > 0 ? followingFrom(findings, replies, { statuses }) : findingsAbout(findings, replies);
+	const following = affected.filter(({ check }) => caused.includes(check));
 	const memory = needsNoMemory.includes(load.kind) ? undefined : sampleValue(second, 'process_resident_memory_bytes');
 	const isFailing = following.some(
 		({ check, severity }) => severity === 'error' && /requests-(failing|refused)|read-fails/.test(check),
@@ -116,7 +122,7 @@ export default manualCause({
 	id: 'etcd/client-overload',
 	title: 'A client overloads etcd',
 	needs: ['metrics'],
-	uses: ['apiServerMetrics'],
+	uses: ['apiServerMetrics', 'statuses'],
 	explains: [...new Set<CheckId>(['etcd/client-load', ...loadEffects, ...harms, ...Object.values(whileQueued).flat()])],
 	*find(facts, findings) {
 		const ofLoads = findingsFrom(clientLoad, findings);
