@@ -98,7 +98,7 @@ export const suites = {
 		size: 'integration',
 		files: ['test/servers/recovery.test.ts', 'test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
 		without: '@alone',
-		needs: { ...servers, diskTools: true, namespaces: true },
+		needs: { ...servers, diskTools: true, namespaces: true, drills: true },
 	},
 	windows: { size: 'release', files: ['test/windows'], needs: { wine: true } },
 	kine: { size: 'release', files: ['test/kine'], needs: { kine: true } },

@@ -3,6 +3,7 @@ import { assertClusterCanRun, ensureCluster } from './cluster.mjs';
 import { ensureClusterApi } from './cluster-api.mjs';
 import { ensureCodeServer } from './code-server.mjs';
 import { ensureDiskTools } from './disk-tools.mjs';
+import { ensureDrillTools } from './drills.mjs';
 import { ensureEtcd } from './etcd.mjs';
 import { seconds, step } from './exec.mjs';
 import { ensureHelm } from './helm.mjs';
@@ -93,6 +94,7 @@ export async function setUp({
 	namespaces = false,
 	diskTools = false,
 	strace = false,
+	drills = false,
 	sshd = false,
 	wine = false,
 	cluster = false,
@@ -120,6 +122,7 @@ export async function setUp({
 		...(chromium ? [step('Chromium', ensureChromium)] : []),
 		...(sshd ? [step('sshd', ensureSshd)] : []),
 		...(strace ? [step('strace', ensureStrace)] : []),
+		...(drills ? [step('tools of the drills', ensureDrillTools)] : []),
 		...(wine ? [step('Wine', async () => (await ensureWine()).node)] : []),
 	]);
 	const failures = results.filter(result => result.status === 'rejected').map(result => result.reason);

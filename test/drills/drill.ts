@@ -1,0 +1,99 @@
+import type { Random } from './random.ts';
+
+export type TargetKind =
+	| 'setting'
+	| 'default'
+	| 'unit'
+	| 'file'
+	| 'data'
+	| 'certificate'
+	| 'volume'
+	| 'port'
+	| 'network'
+	| 'service'
+	| 'object';
+
+export interface Host {
+	readonly name: string;
+	readonly address: string;
+	/** Runs a shell script as root, without ssh. Fails with its first command that fails. */
+	run(script: string, input?: string): Promise<string>;
+}
+
+/** What a change has done to one host. */
+export interface Applied {
+	/** Names, paths and values by which a report can point at it. */
+	readonly words?: readonly string[];
+	/** The line that it changed, as `PATH:LINE`. */
+	readonly line?: string;
+	undo(): Promise<unknown>;
+}
+
+export interface Target {
+	readonly kind: TargetKind;
+	/** The same in each lab that has this target. */
+	readonly name: string;
+	/** It exists once in the cluster, so that a change has no scope. */
+	readonly isShared?: boolean;
+	readonly changes: Readonly<Record<string, (host: Host) => Promise<Applied>>>;
+}
+
+/** The right answer of a drill, or one of its harmless changes. */
+export interface Change {
+	readonly kind: TargetKind;
+	readonly target: string;
+	readonly change: string;
+	readonly hosts: readonly string[];
+	readonly words: readonly string[];
+	readonly lines: readonly string[];
+}
+
+export interface CanaryFailure {
+	readonly canary: string;
+	readonly host?: string;
+}
+
+/** What one access has collected. */
+export interface Evidence {
+	readonly recording?: string;
+	/** By their paths: the output of other programs, or beside a recording, the manifests. */
+	readonly files?: Readonly<Record<string, string>>;
+}
+
+/** Returns when it has happened or begun. What goes on ends with the lab. */
+export type Activity = () => Promise<unknown>;
+
+export interface Lab {
+	/** How this cluster is set up, in a few words. */
+	readonly shape: string;
+	readonly hosts: readonly Host[];
+	readonly harmless: readonly Change[];
+	readonly activities: Readonly<Record<string, Activity>>;
+	listTargets(): Promise<Target[]>;
+	/** Uses no code of Quorum. */
+	runCanaries(): Promise<CanaryFailure[]>;
+	/** By access, the fullest last. A user logs in to one of `suspects`. */
+	collect(suspects: readonly string[]): Promise<Record<string, Evidence>>;
+	close(): Promise<void>;
+}
+
+export type StartLab = (random: Random) => Promise<Lab>;
+
+/** All that is needed to score a drill again. */
+export interface Drill {
+	readonly name: string;
+	readonly shape: string;
+	/** The addresses of the hosts, by their names. */
+	readonly hosts: Readonly<Record<string, string>>;
+	readonly faults: readonly Change[];
+	/** Set instead of faults. */
+	readonly activity?: string;
+	readonly harmless: readonly Change[];
+	/** Changes that broke nothing, and were undone before the fault. */
+	readonly undone: readonly Change[];
+	/** The canaries that failed both before and after the diagnoses. */
+	readonly failures: readonly CanaryFailure[];
+	/** Whether all canaries passed after the faults were undone. */
+	readonly isCuredByUndo: boolean;
+	readonly evidence: Readonly<Record<string, Evidence>>;
+}

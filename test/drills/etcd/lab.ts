@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+import type { Activity, Lab } from '../drill.ts';
+import type { Random } from '../random.ts';
+import { start } from '../targets/service.ts';
+import { collect } from './accesses.ts';
+import { runCanaries, writeKeptData } from './canaries.ts';
+import { installCluster, passwords, type Cluster } from './cluster.ts';
+import { makeHarmlessChanges } from './harmless.ts';
+import { Machines } from './machines.ts';
+import { versions } from './programs.ts';
+import { chooseShape, describeShape } from './shape.ts';
+import { listTargets, programPath } from './targets.ts';
+
+/** A healthy cluster of etcd under systemd, with its data and its application. */
+export async function startEtcdLab(random: Random, shape = chooseShape(random)): Promise<Lab> {
+	const machines = new Machines();
+	try {
+		const cluster = await installCluster(machines, shape);
+		const harmless = await makeHarmlessChanges(cluster, random);
+		await Promise.all(cluster.hosts.map(host => start(cluster, host)));
+		await Promise.all(
+			cluster.hosts.map(host => host.run('until systemctl is-active --quiet etcd; do sleep 0.2; done')),
+		);
+		if (shape.hasPasswords) await enablePasswords(cluster);
+		await writeKeptData(cluster);
+		startClient(cluster, { writers: 1, pauseMs: 250 });
+		return {
+			shape: describeShape(shape),
+			hosts: cluster.hosts,
+			harmless,
+			activities: listActivities(cluster),
+			listTargets: () => listTargets(cluster),
+			runCanaries: () => runCanaries(cluster),
+			collect: suspects => collect(cluster, suspects),
+			close: () => machines.close(),
+		};
+	} catch (error) {
+		await machines.close();
+		throw error;
+	}
+}
+
+async function enablePasswords({ etcdctl }: Cluster): Promise<void> {
+	for (const [user, password] of Object.entries(passwords)) {
+		for (const args of [`user add ${user}:${password}`, `role add ${user}`, `user grant-role ${user} ${user}`]) {
+			await etcdctl(args);
+		}
+	}
+	await etcdctl('role grant-permission shop readwrite /shop/ --prefix');
+	await etcdctl('auth enable');
+}
+
+function startClient({ machines, endpoints, shape, authorities }: Cluster, pace: object): void {
+	const { ca, client } = authorities.own;
+	const options = {
+		...pace,
+		hosts: endpoints,
+		...(shape.hasTls && { tls: [ca.cert, client.cert, client.key] }),
+		...(shape.hasPasswords && { auth: { username: 'shop', password: passwords.shop } }),
+	};
+	machines.launch(process.execPath, join(import.meta.dirname, 'client.ts'), JSON.stringify(options));
+}
+
+function listActivities(cluster: Cluster): Record<string, Activity> {
+	const { hosts, programs, shape } = cluster;
+	const newer = join(programs, versions[versions.indexOf(shape.version) + 1], 'etcd');
+	const roll = (before: string) => async () => {
+		for (const host of hosts) await host.run(`${before}; systemctl restart etcd; sleep 1`);
+	};
+	return {
+		'rolling restart': roll('true'),
+		upgrade: roll(`ln -sf ${newer} ${programPath}`),
+		load: async () => startClient(cluster, { writers: 4, pauseMs: 50 }),
+		'slow login': () =>
+			Promise.all(hosts.map((host, index) => host.run(`echo 'sleep ${2 * index + 1}' >/etc/ssh/sshrc`))),
+	};
+}

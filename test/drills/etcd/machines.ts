@@ -1,0 +1,145 @@
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, mkdirSync, openSync, closeSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { endChild, run, start } from '../../../scripts/setup/exec.mjs';
+import { cgroupFor, removeCgroup } from '../../support/cgroups.ts';
+import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
+import type { Host } from '../drill.ts';
+
+const subnet = '10.78.0';
+const path = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const deadlineSeconds = '90';
+
+export const unusedAddress = `${subnet}.99`;
+
+/**
+ * Hosts with systemd, a journal and sshd, and the workstation of their administrator. Their bridge is in the network namespace of
+ * the workstation, which has no way out. So all labs have the same addresses, and everything ends with its processes.
+ */
+export class Machines {
+	readonly dir = makeTempDir('drill');
+	readonly sshConfig = join(this.dir, 'ssh_config');
+	readonly hosts: Host[] = [];
+	readonly #children: ChildProcess[] = [];
+	readonly #cgroups: string[] = [];
+	#workstation = 0;
+
+	/** `programs` are linked into /usr/local/bin of each host. Only with `hasNames` does a host know the others by name. */
+	async start(count: number, programs: Readonly<Record<string, string>>, hasNames: boolean): Promise<void> {
+		chmodSync(this.dir, 0o755);
+		const planned = Array.from({ length: count }, (_, at) => ({
+			name: `etcd-${at + 1}`,
+			address: `${subnet}.1${at + 1}`,
+		}));
+		const namesOf = (some: typeof planned) =>
+			`127.0.0.1 localhost\n${some.map(({ name, address }) => `${address} ${name}.lab.test ${name}\n`).join('')}`;
+		await this.#startWorkstation(namesOf(planned));
+		await this.#prepareSsh();
+		const boot = async (each: (typeof planned)[number]) => {
+			const host = await this.#boot(each, programs);
+			await host.run('cat >/etc/hosts', namesOf(hasNames ? planned : [each]));
+			return host;
+		};
+		this.hosts.push(...(await Promise.all(planned.map(boot))));
+	}
+
+	/** Runs a shell script on the workstation. */
+	run(script: string, input?: string): Promise<string> {
+		return this.#enter(this.#workstation, ['--mount', '--net'], script, input);
+	}
+
+	/** Starts a program on the workstation that ends with the lab. */
+	launch(...command: readonly string[]): void {
+		this.#spawn('nsenter', [`--target=${this.#workstation}`, '--mount', '--net', ...command]);
+	}
+
+	/** Makes all that is in /etc now 40 days old, so that a later change stands out. No system call sets the time of a change. */
+	async ageFiles({ name, run: runOnHost }: Host): Promise<void> {
+		const aged = join(this.dir, name, 'aged');
+		await runOnHost(`find /etc -mtime -40 -exec touch -h -d '40 days ago' {} +
+			mkdir ${aged} ${aged}.upper ${aged}.work
+			bindfs --ctime-from-mtime -r -o attr_timeout=3600,entry_timeout=3600,kernel_cache /etc ${aged}
+			mount -t overlay overlay -o lowerdir=${aged},upperdir=${aged}.upper,workdir=${aged}.work /etc`);
+	}
+
+	async close(): Promise<void> {
+		const running = this.#children.filter(child => child.exitCode === null && child.signalCode === null);
+		const ended = running.map(child => once(child, 'close'));
+		running.forEach(child => endChild(child, 'SIGKILL'));
+		await Promise.all(ended);
+		await Promise.all(this.#cgroups.map(removeCgroup));
+		removeTempDir(this.dir);
+	}
+
+	#spawn(program: string, args: readonly string[]): number {
+		const log = openSync(join(this.dir, 'console.log'), 'a');
+		const child = start('setpriv', ['--pdeathsig', 'KILL', program, ...args], { stdio: ['ignore', log, log] });
+		closeSync(log);
+		this.#children.push(child);
+		return child.pid ?? 0;
+	}
+
+	#enter(pid: number, namespaces: readonly string[], script: string, input?: string): Promise<string> {
+		const shell = ['env', '-i', `PATH=${path}`, `HOME=${this.dir}`, 'timeout', deadlineSeconds, 'sh', '-ec', script];
+		return run('nsenter', [`--target=${pid}`, ...namespaces, ...shell], input === undefined ? {} : { input });
+	}
+
+	/** Until then, a script would run in the namespaces of this machine. */
+	async #awaitProgram(findPid: () => string, name: string): Promise<number> {
+		for (const deadline = Date.now() + 30_000; Date.now() < deadline; await setTimeout(30)) {
+			const pid = findPid().trim();
+			if (pid !== '' && readFileSync(`/proc/${pid}/comm`, 'utf8').trim() === name) return Number(pid);
+		}
+		throw new Error(`${name} did not start: ${readFileSync(join(this.dir, 'console.log'), 'utf8')}`);
+	}
+
+	async #startWorkstation(names: string): Promise<void> {
+		writeFileSync(join(this.dir, 'hosts'), names);
+		writeFileSync(join(this.dir, 'resolv.conf'), 'nameserver 127.0.0.1\n');
+		const script = `for file in hosts resolv.conf; do mount --bind ${this.dir}/$file /etc/$file; done
+			ip link set lo up; ip link add br0 up type bridge; ip addr add ${subnet}.1/24 dev br0; exec sleep infinity`;
+		const pid = this.#spawn('unshare', ['--mount', '--net', 'sh', '-ec', script]);
+		this.#workstation = await this.#awaitProgram(() => String(pid), 'sleep');
+	}
+
+	async #prepareSsh(): Promise<void> {
+		const { dir } = this;
+		for (const key of ['key', 'host_key'])
+			await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, key)]);
+		writeFileSync(join(dir, 'known_hosts'), `* ${readFileSync(join(dir, 'host_key.pub'), 'utf8')}`);
+		const options = [
+			'User root',
+			`IdentityFile ${dir}/key`,
+			'IdentitiesOnly yes',
+			`UserKnownHostsFile ${dir}/known_hosts`,
+		];
+		writeFileSync(this.sshConfig, `${options.join('\n')}\n`);
+	}
+
+	async #boot({ name, address }: Omit<Host, 'run'>, programs: Readonly<Record<string, string>>): Promise<Host> {
+		const folder = join(this.dir, name);
+		mkdirSync(join(folder, 'bin'), { recursive: true });
+		Object.entries(programs).forEach(([command, file]) => symlinkSync(file, join(folder, 'bin', command)));
+		const keys = [`HostKey ${this.dir}/host_key`, `AuthorizedKeysFile ${this.dir}/key.pub`];
+		const options = [...keys, 'PermitRootLogin yes', 'StrictModes no', 'UsePAM no', `SetEnv PATH=${path}`];
+		writeFileSync(join(folder, 'sshd_config'), `${options.join('\n')}\n`);
+		const cgroup = cgroupFor(`${basename(this.dir)}-${name}`);
+		mkdirSync(cgroup);
+		this.#cgroups.push(cgroup);
+		const namespaces = ['--mount', '--net', '--pid', '--uts', '--ipc', '--cgroup'];
+		const first = ['--fork', '--kill-child', '--mount-proc', 'sh', join(import.meta.dirname, 'host.sh'), folder, name];
+		const inCgroup = 'echo $$ >"$0/cgroup.procs"; exec "$@"';
+		const parent = this.#spawn('sh', ['-ec', inCgroup, cgroup, 'unshare', ...namespaces, ...first]);
+		const pid = await this.#awaitProgram(
+			() => readFileSync(`/proc/${parent}/task/${parent}/children`, 'utf8'),
+			'systemd',
+		);
+		const host: Host = { name, address, run: (script, input) => this.#enter(pid, namespaces, script, input) };
+		await this.run(`ip link add ${name} type veth peer name eth0 netns ${pid}; ip link set ${name} master br0 up`);
+		await host.run(`ip addr add ${address}/24 dev eth0; ip link set eth0 up; ip link set lo up
+			until systemctl is-active --quiet ssh systemd-journald 2>/dev/null; do sleep 0.1; done`);
+		return host;
+	}
+}

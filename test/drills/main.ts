@@ -1,0 +1,88 @@
+/** Runs the drills that `scripts/drill.mjs` has prepared, and scores them. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { messageOf } from '../../src/base/errors.ts';
+import { runInProcess } from '../support/run-in-process.ts';
+import type { Drill, StartLab } from './drill.ts';
+import { startEtcdLab } from './etcd/lab.ts';
+import { replayEvidence, unpackEvidence } from './replay.ts';
+import { runDrill } from './run-drill.ts';
+import { score } from './score.ts';
+import { hasDrill, listDrills, readDrill, writeDrill } from './store.ts';
+import { describeDrill, summarize, type Scores } from './summary.ts';
+
+const labs: Record<string, StartLab> = { etcd: startEtcdLab };
+/** A lab that an undo leaves broken, or that heals by itself, gives no answer. The drill then starts again, with other choices. */
+const maxAttempts = 3;
+
+const { lab, seed, count, exam, replay, show, lanes } = JSON.parse(process.argv[2]);
+const part = exam ? 'exam' : 'practice';
+const folder = join('out', 'drills', part);
+const prefix = `${lab}-${seed === undefined ? '' : `${seed}-`}`;
+const names = replay
+	? listDrills(folder).filter(name => name.startsWith(prefix))
+	: Array.from({ length: count }, (_, index) => prefix + String(index).padStart(3, '0'));
+
+if (show !== undefined) {
+	await showDrill(readDrill(folder, show));
+} else {
+	const waiting = [...names.entries()].filter(([, name]) => !hasDrill(folder, name)).values();
+	await Promise.all(Array.from({ length: lanes }, () => runLane(waiting)));
+	await printScores(names.filter(name => hasDrill(folder, name)));
+}
+
+async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
+	for (const [index, name] of waiting) {
+		for (let attempt = 1; attempt <= maxAttempts && !hasDrill(folder, name); attempt++) {
+			const since = Date.now();
+			const outcome = await runDrill(labs[lab], { name, index, isExam: exam, seed: `${part}/${name}/${attempt}` }).then(
+				drill => {
+					writeDrill(folder, drill);
+					return exam ? 'done' : describeDrill(drill);
+				},
+				error => `no answer in attempt ${attempt}${exam ? '' : `: ${messageOf(error)}`}`,
+			);
+			const done = names.filter(each => hasDrill(folder, each)).length;
+			console.error(`[${done}/${names.length}] ${name} (${Math.round((Date.now() - since) / 1000)} s) ${outcome}`);
+		}
+	}
+}
+
+async function printScores(done: readonly string[]): Promise<void> {
+	const all: Scores[] = [];
+	for (const name of done) {
+		const drill = readDrill(folder, name);
+		const byAccess: Record<string, Scores[string]> = {};
+		for (const [access, evidence] of Object.entries(drill.evidence)) {
+			byAccess[access] = score(drill, await replayEvidence(evidence));
+		}
+		all.push(byAccess);
+		if (!exam)
+			console.log(
+				`${name}  ${Object.values(byAccess)
+					.map(each => each.padEnd(9))
+					.join(' ')}  ${describeDrill(drill)}`,
+			);
+	}
+	if (done.length < names.length || done.length === 0) {
+		console.error(
+			done.length === 0 ? `No drills are in ${folder}.` : `${names.length - done.length} drills gave no answer.`,
+		);
+		process.exitCode = 1;
+	}
+	console.log(`\n${summarize(all).join('\n')}`);
+}
+
+/** Prints the answer and the short report of each access, and leaves their inputs in a folder. */
+async function showDrill(drill: Drill): Promise<void> {
+	const { evidence, ...answer } = drill;
+	const dir = join('out', 'drills', 'shown', drill.name);
+	mkdirSync(dir, { recursive: true });
+	writeFileSync(join(dir, 'answer.json'), JSON.stringify(answer, undefined, '\t'));
+	console.log(`${drill.shape}\n${describeDrill(drill)}\nThe answer and the inputs are in ${dir}.`);
+	for (const [access, each] of Object.entries(evidence)) {
+		mkdirSync(join(dir, access), { recursive: true });
+		const { stdout, stderr } = await runInProcess(unpackEvidence(each, join(dir, access)), join(dir, access));
+		console.log(`\n=== ${access}: ${score(drill, await replayEvidence(each))}\n${stdout}${stderr}`);
+	}
+}

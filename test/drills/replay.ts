@@ -1,0 +1,25 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { runForReport, type Result } from '../support/report-table.ts';
+import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import type { Evidence } from './drill.ts';
+
+/** Writes the evidence into a folder, and returns the command that a user would run there. */
+export function unpackEvidence({ recording, files }: Evidence, folder: string): string[] {
+	for (const [name, text] of Object.entries(files ?? {})) {
+		mkdirSync(dirname(join(folder, 'saved', name)), { recursive: true });
+		writeFileSync(join(folder, 'saved', name), text);
+	}
+	if (recording === undefined) return ['inspect', 'saved'];
+	writeFileSync(join(folder, 'recording.json'), recording);
+	return ['diagnose', '--replay', 'recording.json', ...(files ? ['--manifests', 'saved'] : [])];
+}
+
+export async function replayEvidence(evidence: Evidence): Promise<Result> {
+	const folder = makeTempDir('replay');
+	try {
+		return await runForReport(unpackEvidence(evidence, folder), folder);
+	} finally {
+		removeTempDir(folder);
+	}
+}

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
+import { startEtcdLab } from '../drills/etcd/lab.ts';
+import { Random } from '../drills/random.ts';
+import { replayEvidence } from '../drills/replay.ts';
+
+describe('The etcd lab of the drills @release', function () {
+	this.timeout(240_000);
+
+	it('lists its targets, sees a fault with its canaries, records each access, and undoes the fault', async () => {
+		const shape = { size: 3, version: '3.6', style: 'variables', hasTls: true, hasPasswords: false, hasNames: true };
+		const lab = await startEtcdLab(new Random('test'), shape);
+		try {
+			const [, host] = lab.hosts;
+			assert.equal(await host.run('cat /proc/1/comm; ip route show default'), 'systemd\n');
+			assert.deepEqual(await lab.runCanaries(), []);
+			const targets = await lab.listTargets();
+			assert.equal(new Set(targets.map(({ kind }) => kind)).size, 11);
+			const { undo } = await targets.find(({ name }) => name === 'peer-key-file').changes.mistyped(host);
+			assert.deepEqual(new Set((await lab.runCanaries()).map(failure => failure.host)), new Set([host.name]));
+			const evidence = await lab.collect([host.name]);
+			assert.deepEqual(Object.keys(evidence), ['endpoints', 'saved', 'node', 'ssh']);
+			assert.match(JSON.stringify((await replayEvidence(evidence.ssh)).report.causes), /peer\.kye/);
+			await undo();
+			while ((await lab.runCanaries()).length > 0) await setTimeout(500);
+		} finally {
+			await lab.close();
+		}
+	});
+});
