@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { severities, type Severity } from '../../src/model/finding.ts';
-import type { JsonReport } from '../support/command-line.ts';
 import { listUnprovedLosses } from '../support/data-loss.ts';
+import { readRows, reportIn, withJson, writeRow } from '../support/report-table.ts';
 import { runInProcess, type Printed } from '../support/run-in-process.ts';
 
 /** Format: see `README.md` in the folder of the cases. */
@@ -41,7 +41,8 @@ describe('cases from the field', () => {
 	for (const name of names) {
 		const isListed = notPassing.has(name);
 		it(isListed ? `${name} does not pass yet` : name, async () => {
-			const problems = await problemsOf(join(root, name));
+			const { problems, row } = await problemsOf(name);
+			assert.deepEqual([row], readRows(`case/${name}\t`), 'If this change is right, run: npm run reports');
 			if (isListed) {
 				assert.notDeepEqual(problems, [], `${name} passes: remove it from test/cases/not-passing.json`);
 			} else {
@@ -58,18 +59,20 @@ describe('cases from the field', () => {
 	});
 });
 
-async function problemsOf(folder: string): Promise<string[]> {
+async function problemsOf(name: string): Promise<{ problems: string[]; row: string }> {
+	const folder = join(root, name);
 	// Written by hand in the documented format.
 	const { good, ...faulty } = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Run & { good?: Run };
-	return [
-		...(await problemsOfRun(folder, faulty)),
-		...(good ? await problemsOfRun(folder, good) : []).map(problem => `corrected files: ${problem}`),
-	];
+	const printed = await runInProcess(withJson(faulty.run), folder);
+	const ofGood = good ? problemsOfRun(await runInProcess(withJson(good.run), folder), good) : [];
+	return {
+		problems: [...problemsOfRun(printed, faulty), ...ofGood.map(problem => `corrected files: ${problem}`)],
+		row: writeRow(`case/${name}`, { code: printed.code, report: reportIn(printed) ?? {} }),
+	};
 }
 
-async function problemsOfRun(folder: string, spec: Run): Promise<string[]> {
-	const { run, expect = [], silentFrom, about, exitCode, prints, neverPrints } = spec;
-	const printed = await runInProcess([...run, ...(run.includes('--format') ? [] : ['--format', 'json'])], folder);
+function problemsOfRun(printed: Printed, spec: Run): string[] {
+	const { expect = [], silentFrom, about, exitCode, prints, neverPrints } = spec;
 	const output = printed.stdout + printed.stderr;
 	const shown = expect.length > 0 || silentFrom ? shownIn(printed) : [];
 	if (!shown) {
@@ -95,15 +98,6 @@ async function problemsOfRun(folder: string, spec: Run): Promise<string[]> {
 	];
 }
 
-/** `inspect` prints one object per line, and one of them contains the report. */
-function reportIn({ stdout }: Printed): Partial<JsonReport> | undefined {
-	const lines = stdout.startsWith('{\n') ? [stdout] : stdout.split('\n').filter(line => line.startsWith('{'));
-	return lines
-		.map(objectIn)
-		.map(object => object.report ?? object)
-		.find(each => each.verdicts);
-}
-
 /** Findings of a JSON report. */
 function shownIn(printed: Printed): Shown[] | undefined {
 	return reportIn(printed)?.verdicts?.flatMap(({ check, findings = [] }) =>
@@ -115,10 +109,6 @@ function shownIn(printed: Printed): Shown[] | undefined {
 			line: location?.line,
 		})),
 	);
-}
-
-function objectIn(text: string): Partial<JsonReport> & { readonly report?: Partial<JsonReport> } {
-	return text === '' ? {} : JSON.parse(text);
 }
 
 function isExpected(finding: Shown, { file, line, lines = line === undefined ? [] : [line], atLeast, says }: Expected) {
