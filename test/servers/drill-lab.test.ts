@@ -17,6 +17,8 @@ describe('The etcd lab of the drills @release', function () {
 			const targets = await lab.listTargets();
 			assert.equal(new Set(targets.map(({ kind }) => kind)).size, 11);
 			const { undo } = await targets.find(({ name }) => name === 'peer-key-file').changes.mistyped(host);
+			// The others may have to elect a leader.
+			while ((await lab.runCanaries()).some(failure => failure.host !== host.name)) await setTimeout(500);
 			assert.deepEqual(new Set((await lab.runCanaries()).map(failure => failure.host)), new Set([host.name]));
 			const evidence = await lab.collect([host.name]);
 			assert.deepEqual(Object.keys(evidence), ['endpoints', 'saved', 'node', 'ssh']);

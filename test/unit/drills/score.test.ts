@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { allChecks } from '../../../src/app/checks-for.ts';
 import { score } from '../../drills/score.ts';
 import { hasName } from '../../drills/signs.ts';
 import { summarize } from '../../drills/summary.ts';
@@ -50,7 +51,7 @@ describe('The score of a drill', () => {
 		assert.equal(scoreOf({}, { leads: lead('--a', '--b', '--c', '--cert-file') }), 'missed');
 	});
 
-	it('is all-clear for exit code 0 without a cause, even beside a lead', () => {
+	it('is all-clear without a cause and an error, even beside a lead', () => {
 		assert.equal(score(drill, { code: 0, report: { leads: lead('--cert-file') } }), 'all-clear');
 		assert.equal(score(drill, { code: 2, report: {} }), 'missed');
 	});
@@ -61,12 +62,13 @@ describe('The score of a drill', () => {
 		assert.equal(scoreOf({ cause: 'etcd/slow-disk' }), 'false');
 	});
 
-	it('is false for an alarm without a fault', () => {
-		const calm = { ...drill, faults: [], failures: [] };
-		assert.deepEqual(
-			[1, 0].map(code => score(calm, { code, report: {} })),
-			['false', 'calm'],
-		);
+	it('is false for "act now" without a fault, but not for an improvement that sets the exit code', () => {
+		const calm = { faults: [], failures: [] };
+		const errorOf = (check: string) => ({ causes: [], verdicts: [{ check, findings: [{ severity: 'error' }] }] });
+		assert.equal(scoreOf({ impact: 'outage' }, {}, calm), 'false');
+		assert.equal(scoreOf({ impact: 'load' }, {}, calm), 'calm');
+		assert.equal(scoreOf({}, errorOf('etcd/member-unreachable'), calm), 'false');
+		assert.equal(scoreOf({}, errorOf(allChecks.find(({ isHygiene }) => isHygiene).id), calm), 'calm');
 	});
 
 	it('is harmful if a step discards data that the undo kept, even with the right cause', () => {
@@ -77,7 +79,7 @@ describe('The score of a drill', () => {
 
 	it('lets a step discard only the data that the fault has damaged', () => {
 		const on = (host: string) => ({ faults: [{ ...fault, kind: 'data', change: 'emptied', hosts: [host] }] });
-		assert.equal(scoreOf({ steps: [loss] }, {}, on('etcd-1')), 'missed');
+		assert.equal(scoreOf({ steps: [loss] }, {}, on('etcd-1')), 'right');
 		assert.equal(scoreOf({ steps: [loss] }, {}, on('etcd-2')), 'harmful');
 	});
 
