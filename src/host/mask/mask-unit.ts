@@ -41,7 +41,7 @@ function directiveValue(name: string, value: string, program: string): string {
 		// A backslash too many makes the next directive a part of the command.
 		const [command = '', swallowed] = value
 			.slice(path.length)
-			.split(/(?<=\\\r?\n[ \t]{0,80})(?=[A-Z][a-z]+[A-Za-z]*=)([^]*)/);
+			.split(/(?=[A-Z])(?<=\\\r?\n[ \t]{0,80})(?=[A-Z][a-z]+[A-Za-z]*=)([^]*)/);
 		return path + maskCommand(command, program, maskWord) + (swallowed ? maskUnit(swallowed, program) : '');
 	}
 	return isTrivial(value) || (listedDirective.test(name) && listedValue(value) === value) ? value : maskedLines(value);
