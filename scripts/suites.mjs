@@ -1,6 +1,6 @@
 /** The suites of tests, and the sizes that they belong to. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { allEtcdVersions, defaultEtcdVersion } from './setup/etcd.mjs';
 import { root } from './setup/paths.mjs';
 
@@ -167,7 +167,7 @@ function titlePattern({ size, only, without, isRelease }, file) {
 
 /** Whether all tests of a file are in blocks with this tag. Loading it only to find no test takes a second or two. */
 function hasOnlyTagged(file, tag) {
-	const statements = readFileSync(join(root, file), 'utf8').match(/^(?:for |if |await |\w+\().*/gm) ?? [];
+	const statements = readFileSync(resolve(root, file), 'utf8').match(/^(?:for |if |await |\w+\().*/gm) ?? [];
 	return statements.length > 0 && statements.every(line => line.startsWith('describe(') && line.includes(tag));
 }
 
