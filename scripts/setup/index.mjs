@@ -1,5 +1,5 @@
 import { ensureChromium } from './chromium.mjs';
-import { assertClusterCanRun, ensureCluster } from './cluster.mjs';
+import { assertClusterCanRun, ensureCluster, ensureDrillNodes } from './cluster.mjs';
 import { ensureClusterApi } from './cluster-api.mjs';
 import { ensureCodeServer } from './code-server.mjs';
 import { ensureDiskTools } from './disk-tools.mjs';
@@ -95,6 +95,7 @@ export async function setUp({
 	diskTools = false,
 	strace = false,
 	drills = false,
+	drillNodes = false,
 	sshd = false,
 	wine = false,
 	cluster = false,
@@ -104,7 +105,7 @@ export async function setUp({
 	const since = performance.now();
 	console.log('Set-up');
 	// Before the long builds, because no installation can provide them.
-	if (cluster) await assertClusterCanRun();
+	if (cluster || drillNodes) await assertClusterCanRun();
 	if (namespaces) await step('namespaces', ensureNamespaces);
 	const packages = step('packages', ensureNodeModules);
 	const results = await Promise.allSettled([
@@ -123,6 +124,7 @@ export async function setUp({
 		...(sshd ? [step('sshd', ensureSshd)] : []),
 		...(strace ? [step('strace', ensureStrace)] : []),
 		...(drills ? [step('tools of the drills', ensureDrillTools)] : []),
+		...(drillNodes ? [step('nodes of the drills', async () => (await ensureDrillNodes()).version)] : []),
 		...(wine ? [step('Wine', async () => (await ensureWine()).node)] : []),
 	]);
 	const failures = results.filter(result => result.status === 'rejected').map(result => result.reason);
