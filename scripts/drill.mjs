@@ -5,12 +5,15 @@ import { parseArgs } from 'node:util';
 import { setUp } from './setup/index.mjs';
 import { runWithNode24 } from './setup/node-modules.mjs';
 
-const usage = `npm run drill -- --lab etcd --seed N --count N [--exam] [--lanes N]
-npm run drill -- --lab etcd --replay [--seed N] [--exam]
+const usage = `npm run drill -- --lab etcd|kubeadm --seed N --count N [--exam] [--lanes N]
+npm run drill -- --lab etcd|kubeadm --replay [--seed N] [--exam]
 npm run drill -- --show NAME`;
 
 /** The options of `setUp` for each lab. */
-const needs = { etcd: { etcd: ['3.4', '3.5', '3.6', '3.7'], namespaces: true, sshd: true, drills: true } };
+const needs = {
+	etcd: { etcd: ['3.4', '3.5', '3.6', '3.7'], namespaces: true, sshd: true, drills: true },
+	kubeadm: { namespaces: true, sshd: true, drillNodes: true },
+};
 
 function readOptions() {
 	const [text, flag] = [{ type: 'string' }, { type: 'boolean', default: false }];

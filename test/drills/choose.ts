@@ -10,6 +10,7 @@ const weights: Readonly<Record<TargetKind, number>> = {
 	data: 2,
 	certificate: 3,
 	volume: 1,
+	pod: 3,
 	port: 2,
 	network: 2,
 	service: 1,
@@ -32,10 +33,11 @@ export function countFaults(index: number): number {
 	return index % 5 === 4 ? 0 : index % 10 === 7 ? 2 : 1;
 }
 
-export function chooseFault(targets: readonly Target[], hosts: readonly Host[], random: Random): Choice {
+export function chooseFault(targets: readonly Target[], all: readonly Host[], random: Random): Choice {
 	const kinds = [...new Set(targets.map(({ kind }) => kind))].sort();
 	const kind = random.pick(kinds.flatMap(each => Array<TargetKind>(weights[each]).fill(each)));
 	const target = random.pick(targets.filter(each => each.kind === kind));
+	const { hosts = all } = target;
 	const majority = Math.floor(hosts.length / 2) + 1;
 	const count = target.isShared ? 1 : random.pick([1, 1, 1, majority, hosts.length]);
 	return { target, change: random.pick(Object.keys(target.changes)), hosts: random.shuffle(hosts).slice(0, count) };

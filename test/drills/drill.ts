@@ -8,6 +8,7 @@ export type TargetKind =
 	| 'data'
 	| 'certificate'
 	| 'volume'
+	| 'pod'
 	| 'port'
 	| 'network'
 	| 'service'
@@ -35,6 +36,8 @@ export interface Target {
 	readonly name: string;
 	/** It exists once in the cluster, so that a change has no scope. */
 	readonly isShared?: boolean;
+	/** Those that have it. Default: all. */
+	readonly hosts?: readonly Host[];
 	readonly changes: Readonly<Record<string, (host: Host) => Promise<Applied>>>;
 }
 
@@ -69,6 +72,12 @@ export interface Lab {
 	readonly hosts: readonly Host[];
 	readonly harmless: readonly Change[];
 	readonly activities: Readonly<Record<string, Activity>>;
+	/** A change is a fault if a canary fails for longer than this. It covers a restart and an election. */
+	readonly healingMs: number;
+	/** The time for all canaries to pass after an undo. TCP, the kubelet and the controllers back off. */
+	readonly cureMs: number;
+	/** Makes the harmless changes of the next drill. A lab without it has made them at its start, and serves one drill. */
+	prepare?(random: Random): Promise<void>;
 	listTargets(): Promise<Target[]>;
 	/** Uses no code of Quorum. */
 	runCanaries(): Promise<CanaryFailure[]>;

@@ -3,15 +3,21 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../src/base/errors.ts';
 import { runInProcess } from '../support/run-in-process.ts';
-import type { Drill, StartLab } from './drill.ts';
+import type { Drill, Lab, StartLab } from './drill.ts';
 import { startEtcdLab } from './etcd/lab.ts';
+import { startKubeadmLab } from './kubeadm/lab.ts';
+import { Random } from './random.ts';
 import { replayEvidence, unpackEvidence } from './replay.ts';
-import { runDrill } from './run-drill.ts';
+import { NoAnswer, requireHealth, runDrill } from './run-drill.ts';
 import { score } from './score.ts';
 import { hasDrill, listDrills, readDrill, writeDrill } from './store.ts';
 import { describeDrill, summarize, type Scores } from './summary.ts';
 
-const labs: Record<string, StartLab> = { etcd: startEtcdLab };
+/** A lab of kubeadm takes a minute or two to start, so it serves drills in a row, as long as each undo cures it. */
+const labs: Record<string, { start: StartLab; drills: number }> = {
+	etcd: { start: startEtcdLab, drills: 1 },
+	kubeadm: { start: startKubeadmLab, drills: 10 },
+};
 /** A lab that an undo leaves broken, or that heals by itself, gives no answer. The drill then starts again, with other choices. */
 const maxAttempts = 3;
 
@@ -23,7 +29,10 @@ const names = replay
 	? listDrills(folder).filter(name => name.startsWith(prefix))
 	: Array.from({ length: count }, (_, index) => prefix + String(index).padStart(3, '0'));
 
-if (show !== undefined) {
+if (show !== undefined && !listDrills(folder).includes(show)) {
+	console.error(`No drill of this name is in ${folder}.`);
+	process.exitCode = 2;
+} else if (show !== undefined) {
 	await showDrill(readDrill(folder, show));
 } else {
 	const waiting = [...names.entries()].filter(([, name]) => !hasDrill(folder, name)).values();
@@ -32,20 +41,35 @@ if (show !== undefined) {
 }
 
 async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
+	const { start, drills } = labs[lab];
+	let running: Lab | undefined;
+	let served = 0;
+	const close = async () => {
+		await running?.close();
+		[running, served] = [undefined, 0];
+	};
+	const attempt = async (index: number, name: string, seed: string) => {
+		if (!running) {
+			running = await start(new Random(`${seed}/lab`));
+			await requireHealth(running, 'its start');
+		}
+		const drill = await runDrill(running, { name, index, isExam: exam, seed });
+		writeDrill(folder, drill);
+		if (++served === drills || !drill.isCuredByUndo) await close();
+		return exam ? 'done' : describeDrill(drill);
+	};
 	for (const [index, name] of waiting) {
-		for (let attempt = 1; attempt <= maxAttempts && !hasDrill(folder, name); attempt++) {
+		for (let number = 1; number <= maxAttempts && !hasDrill(folder, name); number++) {
 			const since = Date.now();
-			const outcome = await runDrill(labs[lab], { name, index, isExam: exam, seed: `${part}/${name}/${attempt}` }).then(
-				drill => {
-					writeDrill(folder, drill);
-					return exam ? 'done' : describeDrill(drill);
-				},
-				error => `no answer in attempt ${attempt}${exam ? '' : `: ${messageOf(error)}`}`,
-			);
+			const outcome = await attempt(index, name, `${part}/${name}/${number}`).catch(async error => {
+				if (!(error instanceof NoAnswer) || drills === 1) await close();
+				return `no answer in attempt ${number}${exam ? '' : `: ${messageOf(error)}`}`;
+			});
 			const done = names.filter(each => hasDrill(folder, each)).length;
 			console.error(`[${done}/${names.length}] ${name} (${Math.round((Date.now() - since) / 1000)} s) ${outcome}`);
 		}
 	}
+	await close();
 }
 
 async function printScores(done: readonly string[]): Promise<void> {
@@ -66,7 +90,9 @@ async function printScores(done: readonly string[]): Promise<void> {
 	}
 	if (done.length < names.length || done.length === 0) {
 		console.error(
-			done.length === 0 ? `No drills are in ${folder}.` : `${names.length - done.length} drills gave no answer.`,
+			done.length === 0
+				? `No drill named ${prefix}… is in ${folder}.`
+				: `${names.length - done.length} drills gave no answer.`,
 		);
 		process.exitCode = 1;
 	}

@@ -1,25 +1,17 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Evidence, Host } from '../drill.ts';
+import type { Evidence } from '../drill.ts';
 import type { Cluster } from './cluster.ts';
 
 /** Collects what each user would have. */
 export async function collect(cluster: Cluster, suspects: readonly string[]): Promise<Record<string, Evidence>> {
-	const { machines, hosts, shape, programs, endpoints, tlsFlags } = cluster;
+	const { machines, hosts, shape, endpoints, tlsFlags } = cluster;
 	const login = shape.hasPasswords ? `--user=root --password-file=${join(machines.dir, 'password')}` : '';
-	const record = async (at: Pick<Host, 'run'>, access: string, flags: string): Promise<Evidence> => {
-		const file = join(machines.dir, `${access}.json`);
-		// The exit code belongs to the report, which the score reads from the recording.
-		await at.run(`${programs}/quorum diagnose ${flags} --record=${file} 2>&1 || [ -s ${file} ]`);
-		return { recording: readFileSync(file, 'utf8') };
-	};
 	const suspect = hosts.filter(({ name }) => suspects.includes(name))[0];
 	const accesses = Object.entries({
-		endpoints: () => record(machines, 'endpoints', `--endpoints=${endpoints.join()} ${tlsFlags} ${login}`),
+		endpoints: () => machines.record(machines, `--endpoints=${endpoints.join()} ${tlsFlags} ${login}`),
 		saved: () => saveOutput(cluster),
-		node: () => record(suspect, 'node', '--local'),
-		ssh: () =>
-			record(machines, 'ssh', `--ssh-config=${machines.sshConfig} --ssh ${hosts.map(({ name }) => name).join(' ')}`),
+		node: () => machines.record(suspect, '--local'),
+		ssh: () => machines.recordOverSsh(),
 	});
 	const collected: Promise<[string, Evidence]>[] = [];
 	for (const [access, read] of accesses) {

@@ -2,9 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makePki } from '../../support/pki.ts';
 import type { Host } from '../drill.ts';
+import { unusedAddress, type Machines } from '../machines.ts';
+import { findQuorum } from '../quorum.ts';
 import type { Authorities } from '../targets/files.ts';
-import { writeScript, type Service } from '../targets/service.ts';
-import { unusedAddress, type Machines } from './machines.ts';
+import { controlUnit, writeScript, type Service } from '../targets/service.ts';
 import { findPrograms } from './programs.ts';
 import { clientUrlOf, pkiDir, writeConfiguration, type Shape } from './shape.ts';
 
@@ -31,7 +32,12 @@ export async function installCluster(machines: Machines, shape: Shape): Promise<
 	const { dir, hosts } = machines;
 	const programs = await findPrograms();
 	const [etcd, etcdctl] = ['etcd', 'etcdctl'].map(name => join(programs, shape.version, name));
-	await machines.start(shape.size, { etcd, etcdctl, quorum: join(programs, 'quorum') }, shape.hasNames);
+	await machines.start({
+		names: Array.from({ length: shape.size }, (_, index) => `etcd-${index + 1}`),
+		script: join(import.meta.dirname, 'host.sh'),
+		programs: { etcd, etcdctl, quorum: findQuorum() },
+		hasNames: shape.hasNames,
+	});
 	const own = await makePki(join(dir, 'pki'));
 	const namesOf = ({ name, address }: Host) => ({
 		commonName: name,
@@ -41,12 +47,12 @@ export async function installCluster(machines: Machines, shape: Shape): Promise<
 	});
 	const tlsFlags = shape.hasTls ? `--cacert=${own.ca.cert} --cert=${own.client.cert} --key=${own.client.key}` : '';
 	const endpoints = hosts.map(({ address }) => clientUrlOf(shape, address));
-	let backups = 0;
 	const cluster: Cluster = {
-		...{ shape, machines, programs, endpoints, tlsFlags, hosts, unit: 'etcd' },
+		...{ shape, machines, programs, endpoints, tlsFlags, hosts },
+		...controlUnit('etcd'),
 		stale: { address: unusedAddress, name: 'etcd-old.lab.test' },
 		authorities: { own, other: await makePki(join(dir, 'other-pki'), { ca: { commonName: 'old-ca' } }), namesOf },
-		makeBackupPath: () => join(dir, `backup-${backups++}`),
+		makeBackupPath: () => machines.makeBackupPath(),
 		etcdctl(args, { endpoint = endpoints.join(), user = 'root', input } = {}) {
 			const login = shape.hasPasswords ? `--user=${user}:${passwords[user]}` : '';
 			const flags = `--endpoints=${endpoint} --dial-timeout=1500ms --command-timeout=2s ${tlsFlags} ${login}`;

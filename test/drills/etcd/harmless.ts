@@ -1,7 +1,7 @@
+import { variableOfFlag } from '../../../src/model/flags.ts';
 import type { Change, Host, TargetKind } from '../drill.ts';
 import type { Random } from '../random.ts';
 import { writeScript } from '../targets/service.ts';
-import { variableOf } from '../targets/setting-lines.ts';
 import { issueCertificate, type Cluster } from './cluster.ts';
 import { addSetting, pkiDir, unitPath } from './shape.ts';
 
@@ -35,7 +35,7 @@ function listHarmless(cluster: Cluster): Harmless[] {
 			const { path, text } = await addSetting(cluster.shape, host, flag, value);
 			await host.run(writeScript(path, text));
 		};
-		return { kind: 'setting', target: flag, words: [flag, variableOf(flag)], apply };
+		return { kind: 'setting', target: flag, words: [flag, variableOfFlag(flag)], apply };
 	});
 	const byScript = (kind: TargetKind, target: string, script: string): Harmless => ({
 		...{ kind, target, words: [target] },

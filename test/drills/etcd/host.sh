@@ -1,6 +1,6 @@
 #!/bin/sh
-# The first process of a host of the etcd lab, in namespaces of its own. It ends as systemd with PID 1, which sees only the
-# units below and those that the lab writes. Arguments: the folder of the host, with bin/ and sshd_config, and its name.
+# The first process of a host of the etcd lab, in namespaces of its own.
+# Arguments: the folder of the host, with bin/ and sshd_config, and its name.
 set -e
 folder=$1 name=$2
 hostname "$name"
@@ -32,7 +32,7 @@ for each in /run /var/log /var/tmp; do mount -t tmpfs -o mode=755 tmpfs $each; d
 mount --bind "$folder/bin" /usr/local/bin
 
 rm -rf /etc/systemd/system /etc/kubernetes /etc/default/etcd /etc/etcd /etc/environment /etc/hosts /etc/resolv.conf /etc/machine-id
-mkdir -p /etc/systemd/system /etc/etcd /run/units /run/sshd /var/lib/root /var/lib/etcd
+mkdir -p /etc/systemd/system /etc/etcd /var/lib/root /var/lib/etcd
 : >/etc/fstab
 echo "$name" >/etc/hostname
 echo 'nameserver 127.0.0.1' >/etc/resolv.conf
@@ -42,14 +42,4 @@ printf '%s\n' root:x:0: etcd:x:61010: >/etc/group
 echo 'root:*:20000::::::' >/etc/shadow
 mount -t tmpfs -o mode=700,uid=61010,gid=61010,size=1g,nr_inodes=2000 tmpfs /var/lib/etcd
 
-printf '[Journal]\nStorage=volatile\nReadKMsg=no\nAudit=\n' >/etc/systemd/journald.conf
-cd /run/units
-for each in sysinit basic multi-user; do echo '[Unit]' >$each.target; done
-printf '[Unit]\nWants=systemd-journald.service ssh.service\n' >default.target
-printf '[Unit]\nDefaultDependencies=no\n[Socket]\nListenStream=/run/systemd/journal/stdout\nListenDatagram=/run/systemd/journal/socket\nPassCredentials=yes\nSocketMode=0666\n' >systemd-journald.socket
-printf '[Unit]\nDefaultDependencies=no\nRequires=systemd-journald.socket\n[Service]\nType=notify\nExecStart=/lib/systemd/systemd-journald\nStandardOutput=null\n' >systemd-journald.service
-# A real host has cores of its own. Here, the diagnoses of all hosts would take those of etcd.
-printf '[Service]\nNice=15\nExecStart=/usr/sbin/sshd -D -f %s/sshd_config\n' "$folder" >ssh.service
-cd /
-exec env -i container=other SYSTEMD_UNIT_PATH=/etc/systemd/system:/run/systemd/system:/run/units SYSTEMD_GENERATOR_PATH=/run/none \
-	SYSTEMD_ENVIRONMENT_GENERATOR_PATH=/run/none /lib/systemd/systemd --system --unit=default.target --log-target=journal
+exec sh "$(dirname "$0")/../systemd.sh" "$folder"

@@ -1,12 +1,11 @@
 import { join } from 'node:path';
 import type { Activity, Lab } from '../drill.ts';
+import { Machines } from '../machines.ts';
 import type { Random } from '../random.ts';
-import { start } from '../targets/service.ts';
 import { collect } from './accesses.ts';
 import { runCanaries, writeKeptData } from './canaries.ts';
 import { installCluster, passwords, type Cluster } from './cluster.ts';
 import { makeHarmlessChanges } from './harmless.ts';
-import { Machines } from './machines.ts';
 import { versions } from './programs.ts';
 import { chooseShape, describeShape } from './shape.ts';
 import { listTargets, programPath } from './targets.ts';
@@ -17,7 +16,7 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 	try {
 		const cluster = await installCluster(machines, shape);
 		const harmless = await makeHarmlessChanges(cluster, random);
-		await Promise.all(cluster.hosts.map(host => start(cluster, host)));
+		await Promise.all(cluster.hosts.map(cluster.start));
 		await Promise.all(
 			cluster.hosts.map(host => host.run('until systemctl is-active --quiet etcd; do sleep 0.2; done')),
 		);
@@ -28,6 +27,8 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 			shape: describeShape(shape),
 			hosts: cluster.hosts,
 			harmless,
+			healingMs: 8000,
+			cureMs: 40_000,
 			activities: listActivities(cluster),
 			listTargets: () => listTargets(cluster),
 			runCanaries: () => runCanaries(cluster),

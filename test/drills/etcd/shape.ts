@@ -1,6 +1,6 @@
+import { variableOfFlag } from '../../../src/model/flags.ts';
 import type { Host } from '../drill.ts';
 import type { Random } from '../random.ts';
-import { variableOf } from '../targets/setting-lines.ts';
 
 export const unitPath = '/etc/systemd/system/etcd.service';
 export const dataDir = '/var/lib/etcd';
@@ -82,7 +82,7 @@ export function writeConfiguration(shape: Shape, host: Host, hosts: readonly Hos
 }
 
 function writeSetting(style: Shape['style'], flag: string, value: string): string {
-	const forms = { flags: `  --${flag}=${value} \\`, variables: `${variableOf(flag)}=${value}` };
+	const forms = { flags: `  --${flag}=${value} \\`, variables: `${variableOfFlag(flag)}=${value}` };
 	return style === 'file' ? `${flag}: ${value}` : forms[style];
 }
 

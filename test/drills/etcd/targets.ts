@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Host, Target } from '../drill.ts';
 import { listDataTargets, makeCertificateTarget, makeFileTarget, makeVolumeTarget } from '../targets/files.ts';
 import { listNetworkTargets, listPortTargets } from '../targets/network.ts';
-import { changePath, start, stop, whileStopped } from '../targets/service.ts';
+import { changePath, makeProcessTarget, whileStopped } from '../targets/service.ts';
 import {
 	listDefaultTargets,
 	listLimitTargets,
@@ -28,9 +28,11 @@ export async function listTargets(cluster: Cluster): Promise<Target[]> {
 	const named = settings.filter(({ name }) => name.endsWith('-file')).map(({ value }) => value);
 	const paths = [...new Set([...files.keys(), ...named])];
 	const help = await hosts[0].run('etcd --help 2>&1');
+	const flags = [...help.matchAll(/^ {2}--([\w-]+)(?: '(.*)')?$/gm)];
+	const defaults = new Map(flags.map(([, flag, value = 'false']) => [flag, value]));
 	return [
-		...listSettingTargets(cluster, byHost),
-		...listDefaultTargets(cluster, help, settings, (host, flag, value) => addSetting(shape, host, flag, value)),
+		...listSettingTargets(cluster, new Map([...byHost].map(([host, each]) => [host, listSettings(each)]))),
+		...listDefaultTargets(cluster, defaults, settings, (host, flag, value) => addSetting(shape, host, flag, value)),
 		...(await listLimitTargets(cluster, settings)),
 		...paths.map(path => makeFileTarget(cluster, path)),
 		...paths.filter(path => path.endsWith('.crt')).map(path => makeCertificateTarget(cluster, path, authorities)),
@@ -50,14 +52,6 @@ function listServiceTargets(cluster: Cluster): Target[] {
 		...(await changePath(cluster, host, programPath, script)),
 		words: [word],
 	});
-	const suspend = async (host: Host) => {
-		await host.run('systemctl kill --signal=STOP etcd');
-		return { undo: () => host.run('systemctl kill --signal=CONT etcd') };
-	};
-	const halt = async (host: Host) => {
-		await stop(cluster, host);
-		return { undo: () => start(cluster, host) };
-	};
 	const removeUser = async (host: Host) => ({
 		...(await whileStopped(
 			cluster,
@@ -72,7 +66,7 @@ function listServiceTargets(cluster: Cluster): Target[] {
 		'older-version': replace(`ln -sf ${join(cluster.programs, older, 'etcd')} ${programPath}`, `${older}.`),
 	};
 	return [
-		{ kind: 'service', name: 'process', changes: { stopped: halt, suspended: suspend } },
+		makeProcessTarget(cluster),
 		{ kind: 'service', name: 'account', changes: { removed: removeUser } },
 		{ kind: 'service', name: programPath, changes },
 	];
@@ -98,7 +92,7 @@ function makeMemberTarget(cluster: Cluster): Target {
 	const remove = async (host: Host) => {
 		await reconfigure(`member remove ${await idOf(`, ${host.name},`)}`);
 		// Its data is of no use any more, so nothing can undo this.
-		return { undo: () => start(cluster, host) };
+		return { undo: () => cluster.start(host) };
 	};
 	const add = async () => {
 		await reconfigure(`member add ${stale.name} --peer-urls=${staleUrl}`);

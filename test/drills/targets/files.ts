@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, extname } from 'node:path';
 import type { CertificateOptions, Pki } from '../../support/pki.ts';
 import type { Applied, Host, Target } from '../drill.ts';
-import { changePath, peerOf, whileStopped, writeScript, type Service } from './service.ts';
+import { changePath, mapValues, peerOf, whileStopped, writeScript, type Service } from './service.ts';
 
 const day = 86_400_000;
 
@@ -14,10 +14,6 @@ function listDamages(path: string): Record<string, string> {
 		// The log of etcd is mostly zeros, so its half would be all that matters.
 		truncated: `size=$(head -c 16384 ${path} | wc -c); truncate -s $((size / 2)) ${path}`,
 	};
-}
-
-function mapValues<T, U>(record: Record<string, T>, map: (value: T) => U): Record<string, U> {
-	return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
 }
 
 /** A file that the service reads when it starts. */
@@ -64,7 +60,10 @@ export function makeVolumeTarget(service: Service, path: string): Target {
 			full: apply(fill, `rm ${path}/export.tar`),
 			'no-inodes': apply(`rm -f ${path}/member/wal/*.tmp; ${useInodes}`, `rm -r ${path}/cache`),
 			'read-only': apply(`mount -o remount,bind,ro ${path}`, `mount -o remount,bind,rw ${path}`),
-			'not-mounted': apply(`mount -t tmpfs -o mode=700,uid=etcd,gid=etcd,size=200m tmpfs ${path}`, `umount ${path}`),
+			'not-mounted': apply(
+				`mount -t tmpfs -o mode=700,uid=$(stat -c %u,gid=%g ${path}),size=200m tmpfs ${path}`,
+				`umount ${path}`,
+			),
 		},
 	};
 }

@@ -1,12 +1,12 @@
 import type { Applied, Host, Target } from '../drill.ts';
 import { changePath, peerOf, whileStopped, type Service } from './service.ts';
 
-async function apply(host: Host, script: string, undo: string, words: readonly string[] = []): Promise<Applied> {
+export async function apply(host: Host, script: string, undo: string, words: readonly string[] = []): Promise<Applied> {
 	await host.run(script);
 	return { words, undo: () => host.run(undo) };
 }
 
-function addRules(host: Host, ...rules: readonly string[]): Promise<Applied> {
+export function addRules(host: Host, ...rules: readonly string[]): Promise<Applied> {
 	const commands = (verb: string) => rules.map(rule => `iptables ${verb} ${rule}`).join('\n');
 	return apply(host, commands('-I'), commands('-D'));
 }
@@ -14,7 +14,9 @@ function addRules(host: Host, ...rules: readonly string[]): Promise<Applied> {
 /** Each port on which the program of the service listens for other hosts. */
 export async function listPortTargets(service: Service): Promise<Target[]> {
 	const [first] = service.hosts;
-	const sockets = (await first.run('ss -Hltnp')).split('\n').filter(line => line.includes(`"${service.unit}"`));
+	const sockets = (await first.run('ss -Hltnp'))
+		.split('\n')
+		.filter(line => line.includes(`"${service.program.slice(0, 15)}"`));
 	const addresses = sockets.map(line => line.split(/\s+/)[3]).filter(address => !address.startsWith('127.'));
 	const ports = [...new Set(addresses.map(address => address.replace(/.*:/, '')))].sort();
 	return ports.map(port => {

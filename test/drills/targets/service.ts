@@ -1,41 +1,66 @@
-import type { Applied, Host } from '../drill.ts';
+import type { Applied, Host, Target } from '../drill.ts';
 import type { Stale } from './values.ts';
 
-/** A program that systemd runs on each host. */
-export interface Service {
-	readonly unit: string;
+export interface Control {
+	readonly program: string;
+	stop(host: Host): Promise<unknown>;
+	/** Does not fail if the program or its unit is refused: that is what a fault is for. */
+	start(host: Host): Promise<unknown>;
+}
+
+/** A program that runs on each of these hosts. */
+export interface Service extends Control {
 	readonly hosts: readonly Host[];
 	readonly stale: Stale;
-	/** Outside the hosts, so that no diagnosis finds what an undo needs. */
 	makeBackupPath(): string;
 }
 
-export function stop({ unit }: Service, host: Host): Promise<string> {
-	return host.run(`systemctl stop ${unit} || ! systemctl is-active ${unit}`);
+export function controlUnit(unit: string): Control {
+	const orIsInactive = `2>&1 || ! systemctl is-active ${unit}`;
+	return {
+		program: unit,
+		stop: host => host.run(`systemctl stop ${unit} ${orIsInactive}`),
+		start: host => host.run(`systemctl daemon-reload; systemctl start --no-block ${unit} ${orIsInactive}`),
+	};
 }
 
-/** Does not fail if the program or its unit is refused: that is what a fault is for. */
-export function start({ unit }: Service, host: Host): Promise<string> {
-	return host.run(`systemctl daemon-reload; systemctl start --no-block ${unit} 2>&1 || ! systemctl is-active ${unit}`);
+export function makeProcessTarget({ program, stop, start }: Control): Target {
+	const signal = (host: Host, name: string) => host.run(`systemctl kill --kill-who=main --signal=${name} ${program}`);
+	const stopped = async (host: Host) => {
+		await stop(host);
+		return { undo: () => start(host) };
+	};
+	const suspended = async (host: Host) => {
+		await signal(host, 'STOP');
+		return { undo: () => signal(host, 'CONT') };
+	};
+	return { kind: 'service', name: 'process', changes: { stopped, suspended } };
 }
 
 /** Runs the script, and later its undo, while the service is stopped. */
 export async function whileStopped(service: Service, host: Host, script: string, undo: string): Promise<Applied> {
 	const restartWith = async (commands: string) => {
-		await stop(service, host);
+		await service.stop(host);
 		await host.run(commands);
-		await start(service, host);
+		await service.start(host);
 	};
 	await restartWith(script);
 	return { undo: () => restartWith(undo) };
 }
 
-/** The same for a script that changes one file or folder, which the undo puts back. */
-export function changePath(service: Service, host: Host, path: string, script: string): Promise<Applied> {
-	const backup = service.makeBackupPath();
-	const save = `[ ! -e ${path} ] || cp -a ${path} ${backup}`;
-	const restore = `rm -rf ${path}; [ ! -e ${backup} ] || mv ${backup} ${path}`;
-	return whileStopped(service, host, `${save}\n${script}`, restore);
+/** The same for a script that changes files or folders, which the undo puts back. */
+export function changePath(service: Service, host: Host, paths: string | string[], script: string): Promise<Applied> {
+	const backups = [paths].flat().map(path => [path, service.makeBackupPath()]);
+	const exists = (path: string) => `[ -e ${path} -o -L ${path} ]`;
+	const save = backups.map(([path, backup]) => `if ${exists(path)}; then cp -a ${path} ${backup}; fi`);
+	const restore = backups.map(
+		([path, backup]) => `rm -rf ${path}; if ${exists(backup)}; then mv ${backup} ${path}; fi`,
+	);
+	return whileStopped(service, host, [...save, script].join('\n'), restore.join('\n'));
+}
+
+export function mapValues<T, U>(record: Readonly<Record<string, T>>, map: (value: T) => U): Record<string, U> {
+	return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value)]));
 }
 
 export function writeScript(path: string, text: string): string {

@@ -1,9 +1,13 @@
 /** Finds settings in the text of a unit, a file of variables or a YAML file. */
+import { variableOfFlag } from '../../../src/model/flags.ts';
+import type { TargetKind } from '../drill.ts';
 
 export interface SettingLine {
 	/** The flag, whichever way it is written; for a directive of a unit, its own name. */
 	readonly name: string;
-	readonly isDirective: boolean;
+	readonly kind: TargetKind;
+	/** By which a report can point at it. */
+	readonly words: readonly string[];
 	/** The name as it is written. */
 	readonly key: string;
 	readonly value: string;
@@ -13,14 +17,14 @@ export interface SettingLine {
 }
 
 const forms = {
-	flag: /^(\s*--)([\w-]+)(=)(.*?)( \\)?$/,
+	flag: /^(\s*(?:- )?--)([\w-]+)(=)(.*?)( \\)?$/,
 	variable: /^()(ETCD_\w+)(=)(.*)$/,
 	directive: /^()([A-Z][a-z]\w+)(=)(.*?)( \\)?$/,
 	yaml: /^(\s*)([\w-]+)(: )(.*)$/,
 };
 
-export function variableOf(flag: string): string {
-	return `ETCD_${flag.toUpperCase().replaceAll('-', '_')}`;
+export function wordsOfFlag(flag: string): string[] {
+	return [flag.includes('-') ? flag : `--${flag}`, variableOfFlag(flag)];
 }
 
 export function findSettingLines(path: string, text: string): SettingLine[] {
@@ -35,6 +39,7 @@ export function findSettingLines(path: string, text: string): SettingLine[] {
 		const name =
 			form === 'variable' ? key.slice(5).toLowerCase().replaceAll('_', '-') : isOfPeers ? `peer-${key}` : key;
 		const write = (newKey: string, newValue: string) => before + newKey + between + newValue + after;
-		return [{ name, isDirective, key, value, path, index, write }];
+		const [kind, words] = isDirective ? (['unit', [`${name}=`]] as const) : (['setting', wordsOfFlag(name)] as const);
+		return [{ name, kind, words, key, value, path, index, write }];
 	});
 }

@@ -1,11 +1,11 @@
 import type { Applied, Host, Target } from '../drill.ts';
 import { changePath, peerOf, writeScript, type Service } from './service.ts';
-import { findSettingLines, variableOf, type SettingLine } from './setting-lines.ts';
+import { findSettingLines, wordsOfFlag, type SettingLine } from './setting-lines.ts';
 import { listWrongValues, mistype } from './values.ts';
 
 /** The files that configure the service on this host, by their paths: its unit, and those that the unit names. */
-export async function readConfiguration({ unit }: Service, host: Host): Promise<Map<string, string>> {
-	const path = (await host.run(`systemctl show --value -p FragmentPath ${unit}`)).trim();
+export async function readConfiguration({ program }: Service, host: Host): Promise<Map<string, string>> {
+	const path = (await host.run(`systemctl show --value -p FragmentPath ${program}`)).trim();
 	const files = new Map([[path, await host.run(`cat ${path}`)]]);
 	for (const [, named] of files.get(path)?.matchAll(/(?:EnvironmentFile|--config-file)=(\S+)/g) ?? []) {
 		files.set(named, await host.run(`cat ${named}`));
@@ -17,21 +17,20 @@ export function listSettings(files: ReadonlyMap<string, string>): SettingLine[] 
 	return [...files].flatMap(([path, text]) => findSettingLines(path, text));
 }
 
-function wordsOf(flag: string, value = ''): string[] {
-	// A short value, such as "1" or "true", points at nothing.
-	const values = /^\/|:\/\/|[a-z]-[a-z]/.test(value) ? [value] : [];
-	return [/^[A-Z]/.test(flag) ? `${flag}=` : flag.includes('-') ? flag : `--${flag}`, variableOf(flag), ...values];
+/** A short value, such as "1" or "true", points at nothing. */
+function wordsOfValue(value = ''): string[] {
+	return /^\/|:\/\/|[a-z]-[a-z]|[a-z]\.[a-z]/.test(value) ? [value] : [];
 }
 
-/** Each line that sets something. `byHost` has the configuration of each host of the healthy lab. */
-export function listSettingTargets(service: Service, byHost: ReadonlyMap<Host, Map<string, string>>): Target[] {
-	const settingsOf = (host: Host) => listSettings(byHost.get(host) ?? new Map());
+/** Each line that sets something. `byHost` has the settings of each host of the healthy lab. */
+export function listSettingTargets(service: Service, byHost: ReadonlyMap<Host, readonly SettingLine[]>): Target[] {
+	const settingsOf = (host: Host) => byHost.get(host) ?? [];
 	const [first] = service.hosts;
 	const isOnAll = ({ name }: SettingLine) =>
 		service.hosts.every(host => settingsOf(host).some(one => one.name === name));
 	return settingsOf(first)
 		.filter(isOnAll)
-		.map(({ name, value, isDirective }) => {
+		.map(({ name, value, kind, words: names }) => {
 			const lineOf = (host: Host) => settingsOf(host).filter(each => each.name === name)[0];
 			const edit = (rewrite: (line: SettingLine, host: Host) => { key: string; value: string } | undefined) => {
 				return async (host: Host): Promise<Applied> => {
@@ -39,11 +38,12 @@ export function listSettingTargets(service: Service, byHost: ReadonlyMap<Host, M
 					const next = rewrite(line, host);
 					const lines = (await host.run(`cat ${line.path} 2>/dev/null || true`)).split('\n');
 					// An earlier fault can have moved the line, or taken it away.
-					const index = lines.indexOf(line.write(line.key, line.value));
+					const text = line.write(line.key, line.value);
+					const index = lines[line.index] === text ? line.index : lines.indexOf(text);
 					if (index < 0) throw new Error(`Another fault has changed the line of ${name}.`);
 					lines.splice(index, 1, ...(next ? [line.write(next.key, next.value)] : []));
 					const { undo } = await changePath(service, host, line.path, writeScript(line.path, lines.join('\n')));
-					const words = wordsOf(name, next?.value === line.value ? '' : next?.value);
+					const words = [...names, ...wordsOfValue(next?.value === line.value ? '' : next?.value)];
 					const misspelled = next && next.key !== line.key ? [next.key] : [];
 					return { undo, words: [...words, ...misspelled], ...(next && { line: `${line.path}:${index + 1}` }) };
 				};
@@ -54,7 +54,7 @@ export function listSettingTargets(service: Service, byHost: ReadonlyMap<Host, M
 			]);
 			const ofPeer = edit((line, host) => ({ ...line, value: lineOf(peerOf(service, host)).value }));
 			return {
-				kind: isDirective ? 'unit' : 'setting',
+				kind,
 				name,
 				changes: {
 					removed: edit(() => undefined),
@@ -66,17 +66,16 @@ export function listSettingTargets(service: Service, byHost: ReadonlyMap<Host, M
 		});
 }
 
-/** Each flag in the help of the program that no line sets. `add` returns the file and its text with one more setting. */
+/** Each flag of the program that no line sets. `add` returns the file and its text with one more setting. */
 export function listDefaultTargets(
 	service: Service,
-	help: string,
+	defaults: ReadonlyMap<string, string>,
 	set: readonly SettingLine[],
 	add: (host: Host, flag: string, value: string) => Promise<{ path: string; text: string }>,
 ): Target[] {
-	const flags = new Map([...help.matchAll(/^ {2}--([\w-]+)(?: '(.*)')?$/gm)].map(([, flag, value]) => [flag, value]));
-	return [...flags]
+	return [...defaults]
 		.filter(([flag]) => set.every(({ name }) => name !== flag))
-		.map(([flag, value = 'false']) => {
+		.map(([flag, value]) => {
 			const wrong = Object.entries(listWrongValues(flag, value, service.stale));
 			const changes = wrong.map(([change, text]) => [
 				change,
@@ -84,7 +83,11 @@ export function listDefaultTargets(
 					const file = await add(host, flag, text);
 					const { undo } = await changePath(service, host, file.path, writeScript(file.path, file.text));
 					const line = findSettingLines(file.path, file.text).find(({ name }) => name === flag);
-					return { undo, words: wordsOf(flag, text), ...(line && { line: `${file.path}:${line.index + 1}` }) };
+					return {
+						undo,
+						words: [...wordsOfFlag(flag), ...wordsOfValue(text)],
+						...(line && { line: `${file.path}:${line.index + 1}` }),
+					};
 				},
 			]);
 			return { kind: 'default', name: flag, changes: Object.fromEntries(changes) };
@@ -93,9 +96,9 @@ export function listDefaultTargets(
 
 /** Each limit that systemd has for the service and that its unit does not set. */
 export async function listLimitTargets(service: Service, set: readonly SettingLine[]): Promise<Target[]> {
-	const properties = await service.hosts[0].run(`systemctl show ${service.unit}`);
+	const properties = await service.hosts[0].run(`systemctl show ${service.program}`);
 	const limits = [...properties.matchAll(/^(Limit[A-Z]+)=/gm)].map(([, name]) => name);
-	const path = `/etc/systemd/system/${service.unit}.service.d/limits.conf`;
+	const path = `/etc/systemd/system/${service.program}.service.d/limits.conf`;
 	return limits
 		.filter(limit => set.every(({ name }) => name !== limit))
 		.map(name => ({

@@ -38,9 +38,14 @@ function alter(value: string, stale: Stale): Record<string, string> {
 			'item-dropped': value.replace(/^[^,]*,/, ''),
 		};
 	}
+	if (/^\d+(\.\d+){3}(\/\d+)?$/.test(value)) {
+		return value.includes('/')
+			? { 'other-range': value.replace(/^\d+\.\d+/, '10.200'), 'too-small': value.replace(/\d+$/, '30') }
+			: { 'stale-address': stale.address, loopback: '127.0.0.1' };
+	}
 	return {
 		mistyped: mistype(value),
-		...(value.startsWith('/') && { 'stale-path': value.replace(/\/etcd\b/, '/etcd-old') }),
+		...(value.startsWith('/') && { 'stale-path': value.replace(/\/(etcd|kubernetes)\b/, '$&-old') }),
 	};
 }
 

@@ -47,7 +47,7 @@ describe('The choice of a drill', () => {
 	it('finds the same flags in a unit, in variables and in a configuration file', () => {
 		const [ofUnit, ...others] = ['flags', 'variables', 'file'].map(style =>
 			settingsOf(style)
-				.filter(({ name, isDirective }) => !isDirective && name !== 'config-file')
+				.filter(({ name, kind }) => kind !== 'unit' && name !== 'config-file')
 				.map(({ name, value }) => `${name}=${value}`),
 		);
 		assert.ok(ofUnit.includes('peer-cert-file=/etc/etcd/pki/peer.crt'));

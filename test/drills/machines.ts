@@ -3,16 +3,29 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, openSync, closeSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { endChild, run, start } from '../../../scripts/setup/exec.mjs';
-import { cgroupFor, removeCgroup } from '../../support/cgroups.ts';
-import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
-import type { Host } from '../drill.ts';
+import { endChild, run, start } from '../../scripts/setup/exec.mjs';
+import { makeCgroups, removeCgroup } from '../support/cgroups.ts';
+import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import type { Evidence, Host } from './drill.ts';
+import { findQuorum } from './quorum.ts';
 
 const subnet = '10.78.0';
 const path = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-const deadlineSeconds = '90';
+const deadlineSeconds = '240';
 
 export const unusedAddress = `${subnet}.99`;
+export const workstationAddress = `${subnet}.1`;
+
+interface Plan {
+	readonly names: readonly string[];
+	/** The first process of each host. It gets the folder of the host, its name and `args`, and ends as systemd. */
+	readonly script: string;
+	readonly args?: readonly string[];
+	/** Linked into /usr/local/bin of each host. */
+	readonly programs: Readonly<Record<string, string>>;
+	/** Whether a host knows the others by name. */
+	readonly hasNames: boolean;
+}
 
 /**
  * Hosts with systemd, a journal and sshd, and the workstation of their administrator. Their bridge is in the network namespace of
@@ -25,20 +38,18 @@ export class Machines {
 	readonly #children: ChildProcess[] = [];
 	readonly #cgroups: string[] = [];
 	#workstation = 0;
+	#recordings = 0;
+	#backups = 0;
 
-	/** `programs` are linked into /usr/local/bin of each host. Only with `hasNames` does a host know the others by name. */
-	async start(count: number, programs: Readonly<Record<string, string>>, hasNames: boolean): Promise<void> {
+	async start({ names, script, programs, hasNames, args = [] }: Plan): Promise<void> {
 		chmodSync(this.dir, 0o755);
-		const planned = Array.from({ length: count }, (_, at) => ({
-			name: `etcd-${at + 1}`,
-			address: `${subnet}.1${at + 1}`,
-		}));
+		const planned = names.map((name, index) => ({ name, address: `${subnet}.1${index + 1}` }));
 		const namesOf = (some: typeof planned) =>
 			`127.0.0.1 localhost\n${some.map(({ name, address }) => `${address} ${name}.lab.test ${name}\n`).join('')}`;
 		await this.#startWorkstation(namesOf(planned));
 		await this.#prepareSsh();
 		const boot = async (each: (typeof planned)[number]) => {
-			const host = await this.#boot(each, programs);
+			const host = await this.#boot(each, programs, [script, ...args]);
 			await host.run('cat >/etc/hosts', namesOf(hasNames ? planned : [each]));
 			return host;
 		};
@@ -53,6 +64,23 @@ export class Machines {
 	/** Starts a program on the workstation that ends with the lab. */
 	launch(...command: readonly string[]): void {
 		this.#spawn('nsenter', [`--target=${this.#workstation}`, '--mount', '--net', ...command]);
+	}
+
+	/** Runs `quorum diagnose` on the workstation or a host. */
+	async record(at: Pick<Host, 'run'>, flags: string): Promise<Evidence> {
+		const file = join(this.dir, `recording-${this.#recordings++}.json`);
+		// The exit code belongs to the report, which the score reads from the recording.
+		await at.run(`${findQuorum()} diagnose ${flags} --record=${file} 2>&1 || [ -s ${file} ]`);
+		return { recording: readFileSync(file, 'utf8') };
+	}
+
+	recordOverSsh(): Promise<Evidence> {
+		return this.record(this, `--ssh-config=${this.sshConfig} --ssh ${this.hosts.map(({ name }) => name).join(' ')}`);
+	}
+
+	/** Outside the hosts, so that no diagnosis finds what an undo needs. */
+	makeBackupPath(): string {
+		return join(this.dir, `backup-${this.#backups++}`);
 	}
 
 	/** Makes all that is in /etc now 40 days old, so that a later change stands out. No system call sets the time of a change. */
@@ -99,7 +127,7 @@ export class Machines {
 		writeFileSync(join(this.dir, 'hosts'), names);
 		writeFileSync(join(this.dir, 'resolv.conf'), 'nameserver 127.0.0.1\n');
 		const script = `for file in hosts resolv.conf; do mount --bind ${this.dir}/$file /etc/$file; done
-			ip link set lo up; ip link add br0 up type bridge; ip addr add ${subnet}.1/24 dev br0; exec sleep infinity`;
+			ip link set lo up; ip link add br0 up type bridge; ip addr add ${workstationAddress}/24 dev br0; exec sleep infinity`;
 		const pid = this.#spawn('unshare', ['--mount', '--net', 'sh', '-ec', script]);
 		this.#workstation = await this.#awaitProgram(() => String(pid), 'sleep');
 	}
@@ -118,25 +146,32 @@ export class Machines {
 		writeFileSync(this.sshConfig, `${options.join('\n')}\n`);
 	}
 
-	async #boot({ name, address }: Omit<Host, 'run'>, programs: Readonly<Record<string, string>>): Promise<Host> {
+	async #boot(
+		{ name, address }: Omit<Host, 'run'>,
+		programs: Plan['programs'],
+		[script, ...args]: string[],
+	): Promise<Host> {
 		const folder = join(this.dir, name);
 		mkdirSync(join(folder, 'bin'), { recursive: true });
 		Object.entries(programs).forEach(([command, file]) => symlinkSync(file, join(folder, 'bin', command)));
 		const keys = [`HostKey ${this.dir}/host_key`, `AuthorizedKeysFile ${this.dir}/key.pub`];
 		const options = [...keys, 'PermitRootLogin yes', 'StrictModes no', 'UsePAM no', `SetEnv PATH=${path}`];
 		writeFileSync(join(folder, 'sshd_config'), `${options.join('\n')}\n`);
-		const cgroup = cgroupFor(`${basename(this.dir)}-${name}`);
-		mkdirSync(cgroup);
-		this.#cgroups.push(cgroup);
+		const cgroups = makeCgroups(`${basename(this.dir)}-${name}`);
+		this.#cgroups.push(...cgroups);
 		const namespaces = ['--mount', '--net', '--pid', '--uts', '--ipc', '--cgroup'];
-		const first = ['--fork', '--kill-child', '--mount-proc', 'sh', join(import.meta.dirname, 'host.sh'), folder, name];
-		const inCgroup = 'echo $$ >"$0/cgroup.procs"; exec "$@"';
-		const parent = this.#spawn('sh', ['-ec', inCgroup, cgroup, 'unshare', ...namespaces, ...first]);
+		const first = ['--fork', '--kill-child', '--mount-proc', 'sh', script, folder, name, ...args];
+		const inCgroup = 'for each in $0; do echo $$ >$each/cgroup.procs; done; exec "$@"';
+		const parent = this.#spawn('sh', ['-ec', inCgroup, cgroups.join(' '), 'unshare', ...namespaces, ...first]);
 		const pid = await this.#awaitProgram(
 			() => readFileSync(`/proc/${parent}/task/${parent}/children`, 'utf8'),
 			'systemd',
 		);
-		const host: Host = { name, address, run: (script, input) => this.#enter(pid, namespaces, script, input) };
+		const host: Host = {
+			name,
+			address,
+			run: (script, input) => this.#enter(pid, [...namespaces, '--root', '--wd'], script, input),
+		};
 		await this.run(`ip link add ${name} type veth peer name eth0 netns ${pid}; ip link set ${name} master br0 up`);
 		await host.run(`ip addr add ${address}/24 dev eth0; ip link set eth0 up; ip link set lo up
 			until systemctl is-active --quiet ssh systemd-journald 2>/dev/null; do sleep 0.1; done`);

@@ -1,0 +1,65 @@
+import { setTimeout } from 'node:timers/promises';
+import type { Activity, Change, Lab } from '../drill.ts';
+import { Machines } from '../machines.ts';
+import type { Random } from '../random.ts';
+import { whileStopped } from '../targets/service.ts';
+import { collect } from './accesses.ts';
+import { runCanaries } from './canaries.ts';
+import { installCluster, type Cluster } from './cluster.ts';
+import { makeHarmlessChanges } from './harmless.ts';
+import { controlStaticPods, staticPods } from './services.ts';
+import { deployments, openShop, shop } from './shop.ts';
+import { listTargets } from './targets.ts';
+
+/** A healthy cluster of kubeadm with one or three control planes, a worker, the add-ons and a shop. */
+export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 3])): Promise<Lab> {
+	const machines = new Machines();
+	try {
+		const cluster = await installCluster(machines, size);
+		await openShop(cluster);
+		const harmless: Change[] = [];
+		return {
+			shape: `Kubernetes ${cluster.version}, ${size > 1 ? `${size} control planes` : 'one control plane'}, a worker`,
+			hosts: cluster.hosts,
+			harmless,
+			// A new leader waits 17 seconds for the lease, and a startup probe up to 20 for its turn.
+			healingMs: 45_000,
+			cureMs: 100_000,
+			activities: listActivities(cluster),
+			async prepare(next) {
+				await Promise.all(cluster.hosts.map(host => host.run('rm -f /etc/ssh/sshrc')));
+				harmless.push(...(await makeHarmlessChanges(cluster, harmless, next)));
+			},
+			listTargets: () => listTargets(cluster),
+			runCanaries: () => runCanaries(cluster),
+			collect: suspects => collect(cluster, suspects),
+			close: () => machines.close(),
+		};
+	} catch (error) {
+		await machines.close();
+		throw error;
+	}
+}
+
+function listActivities(cluster: Cluster): Record<string, Activity> {
+	const { hosts, controlPlanes, request } = cluster;
+	const roll = (programs: readonly string[], script: string) => async () => {
+		for (const host of controlPlanes) {
+			await whileStopped(controlStaticPods(cluster, programs), host, script, 'true');
+			await host.run('until curl -fsk -m 2 https://127.0.0.1:6443/readyz; do sleep 1; done');
+		}
+	};
+	const load = async () => {
+		const body = { metadata: { generateName: 'order-' }, data: { order: 'x'.repeat(2000) } };
+		for (let count = 0; count < 100; count++) await request(`${shop}/configmaps`, { body }).then(() => setTimeout(20));
+	};
+	const restartedAt = () => ({ spec: { template: { metadata: { annotations: { at: new Date().toISOString() } } } } });
+	return {
+		'rolling restart': roll(['kube-apiserver'], 'true'),
+		renewal: roll(staticPods, 'kubeadm certs renew all'),
+		'new release': () => request(`${deployments}/cart`, { method: 'PATCH', body: restartedAt() }),
+		load,
+		'slow login': () =>
+			Promise.all(hosts.map((host, index) => host.run(`echo 'sleep ${2 * index + 1}' >/etc/ssh/sshrc`))),
+	};
+}

@@ -1,0 +1,20 @@
+import { chmodSync, cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../../scripts/setup/paths.mjs';
+import { makeTempDir } from '../support/temp-dir.ts';
+
+let command: string | undefined;
+
+/** The path of `quorum`. It is a copy, because a build must not change a run. */
+export function findQuorum(): string {
+	return (command ??= copyQuorum());
+}
+
+function copyQuorum(): string {
+	const dir = makeTempDir('quorum');
+	chmodSync(dir, 0o755);
+	for (const name of ['dist', 'package.json']) cpSync(join(root, name), join(dir, name), { recursive: true });
+	const script = `#!/bin/sh\nXDG_CACHE_HOME=${dir} exec nice -n 15 ${process.execPath} ${dir}/dist/cli.js "$@"\n`;
+	writeFileSync(join(dir, 'quorum'), script, { mode: 0o755 });
+	return join(dir, 'quorum');
+}
