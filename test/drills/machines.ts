@@ -11,7 +11,6 @@ import { findQuorum } from './quorum.ts';
 
 const subnet = '10.78.0';
 const path = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-const deadlineSeconds = '240';
 
 export const unusedAddress = `${subnet}.99`;
 export const workstationAddress = `${subnet}.1`;
@@ -37,9 +36,17 @@ export class Machines {
 	readonly hosts: Host[] = [];
 	readonly #children: ChildProcess[] = [];
 	readonly #cgroups: string[] = [];
+	readonly #deadlineSeconds: string;
+	readonly #usesCgroupV1: boolean;
 	#workstation = 0;
 	#recordings = 0;
 	#backups = 0;
+
+	/** The deadline is that of each script. */
+	constructor({ deadlineSeconds = 90, usesCgroupV1 = false } = {}) {
+		this.#deadlineSeconds = String(deadlineSeconds);
+		this.#usesCgroupV1 = usesCgroupV1;
+	}
 
 	async start({ names, script, programs, hasNames, args = [] }: Plan): Promise<void> {
 		chmodSync(this.dir, 0o755);
@@ -78,6 +85,14 @@ export class Machines {
 		return this.record(this, `--ssh-config=${this.sshConfig} --ssh ${this.hosts.map(({ name }) => name).join(' ')}`);
 	}
 
+	slowLogins(): Promise<unknown> {
+		return Promise.all(this.hosts.map((host, index) => host.run(`echo 'sleep ${2 * index + 1}' >/etc/ssh/sshrc`)));
+	}
+
+	restoreLogins(): Promise<unknown> {
+		return Promise.all(this.hosts.map(host => host.run('rm -f /etc/ssh/sshrc')));
+	}
+
 	/** Outside the hosts, so that no diagnosis finds what an undo needs. */
 	makeBackupPath(): string {
 		return join(this.dir, `backup-${this.#backups++}`);
@@ -110,7 +125,17 @@ export class Machines {
 	}
 
 	#enter(pid: number, namespaces: readonly string[], script: string, input?: string): Promise<string> {
-		const shell = ['env', '-i', `PATH=${path}`, `HOME=${this.dir}`, 'timeout', deadlineSeconds, 'sh', '-ec', script];
+		const shell = [
+			'env',
+			'-i',
+			`PATH=${path}`,
+			`HOME=${this.dir}`,
+			'timeout',
+			this.#deadlineSeconds,
+			'sh',
+			'-ec',
+			script,
+		];
 		return run('nsenter', [`--target=${pid}`, ...namespaces, ...shell], input === undefined ? {} : { input });
 	}
 
@@ -157,7 +182,7 @@ export class Machines {
 		const keys = [`HostKey ${this.dir}/host_key`, `AuthorizedKeysFile ${this.dir}/key.pub`];
 		const options = [...keys, 'PermitRootLogin yes', 'StrictModes no', 'UsePAM no', `SetEnv PATH=${path}`];
 		writeFileSync(join(folder, 'sshd_config'), `${options.join('\n')}\n`);
-		const cgroups = makeCgroups(`${basename(this.dir)}-${name}`);
+		const cgroups = makeCgroups(`${basename(this.dir)}-${name}`, this.#usesCgroupV1);
 		this.#cgroups.push(...cgroups);
 		const namespaces = ['--mount', '--net', '--pid', '--uts', '--ipc', '--cgroup'];
 		const first = ['--fork', '--kill-child', '--mount-proc', 'sh', script, folder, name, ...args];

@@ -13,11 +13,9 @@ import { score } from './score.ts';
 import { hasDrill, listDrills, readDrill, writeDrill } from './store.ts';
 import { describeDrill, summarize, type Scores } from './summary.ts';
 
+const labs: Record<string, StartLab> = { etcd: startEtcdLab, kubeadm: startKubeadmLab };
 /** A lab of kubeadm takes a minute or two to start, so it serves drills in a row, as long as each undo cures it. */
-const labs: Record<string, { start: StartLab; drills: number }> = {
-	etcd: { start: startEtcdLab, drills: 1 },
-	kubeadm: { start: startKubeadmLab, drills: 10 },
-};
+const maxDrillsPerLab = 10;
 /** A lab that an undo leaves broken, or that heals by itself, gives no answer. The drill then starts again, with other choices. */
 const maxAttempts = 3;
 
@@ -41,7 +39,6 @@ if (show !== undefined && !listDrills(folder).includes(show)) {
 }
 
 async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
-	const { start, drills } = labs[lab];
 	let running: Lab | undefined;
 	let served = 0;
 	const close = async () => {
@@ -50,19 +47,19 @@ async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
 	};
 	const attempt = async (index: number, name: string, seed: string) => {
 		if (!running) {
-			running = await start(new Random(`${seed}/lab`));
+			running = await labs[lab](new Random(`${seed}/lab`));
 			await requireHealth(running, 'its start');
 		}
 		const drill = await runDrill(running, { name, index, isExam: exam, seed });
 		writeDrill(folder, drill);
-		if (++served === drills || !drill.isCuredByUndo) await close();
+		if (!running.prepare || ++served === maxDrillsPerLab || !drill.isCuredByUndo) await close();
 		return exam ? 'done' : describeDrill(drill);
 	};
 	for (const [index, name] of waiting) {
 		for (let number = 1; number <= maxAttempts && !hasDrill(folder, name); number++) {
 			const since = Date.now();
 			const outcome = await attempt(index, name, `${part}/${name}/${number}`).catch(async error => {
-				if (!(error instanceof NoAnswer) || drills === 1) await close();
+				if (!(error instanceof NoAnswer) || !running?.prepare) await close();
 				return `no answer in attempt ${number}${exam ? '' : `: ${messageOf(error)}`}`;
 			});
 			const done = names.filter(each => hasDrill(folder, each)).length;

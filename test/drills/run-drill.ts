@@ -82,12 +82,11 @@ async function breakLab(lab: Lab, { isExam }: Order, count: number, random: Rand
 	const after = await lab.runCanaries();
 	const failures = after.filter(({ canary, host }) => before.some(one => one.canary === canary && one.host === host));
 	for (const injected of all.toReversed()) await injected.undo();
+	await setTimeout(settlingMs);
 	if (failures.length === 0) {
-		await setTimeout(settlingMs);
 		await requireHealth(lab, `the undo of ${faults[0].target}`);
 		throw new NoAnswer(`The canaries changed during the diagnoses of ${faults[0].target}.`);
 	}
-	await setTimeout(settlingMs);
 	return { faults, undone, failures, isCuredByUndo: (await awaitHealth(lab, lab.cureMs)).length === 0, evidence };
 }
 

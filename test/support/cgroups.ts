@@ -13,9 +13,10 @@ export function cgroupFor(name: string): string {
 	return join(mount, own, name);
 }
 
-/** Makes a cgroup of this name in each hierarchy, also in those of cgroup v1, and returns their paths. */
-export function makeCgroups(name: string): string[] {
-	const parents = [...readFileSync('/proc/self/cgroup', 'utf8').matchAll(/^\d+:(?:name=)?([^:]+):(.*)$/gm)].map(
+/** Makes a cgroup of this name in cgroup2, with `withV1` in each hierarchy, and returns their paths. */
+export function makeCgroups(name: string, withV1: boolean): string[] {
+	const ofV1 = withV1 ? readFileSync('/proc/self/cgroup', 'utf8') : '';
+	const parents = [...ofV1.matchAll(/^\d+:(?:name=)?([^:]+):(.*)$/gm)].map(
 		// A container can show its own cgroup as the root.
 		([, controller, own]) => [own, ''].map(path => join('/sys/fs/cgroup', controller, path)).find(existsSync),
 	);

@@ -63,7 +63,7 @@ function startClient({ machines, endpoints, shape, authorities }: Cluster, pace:
 }
 
 function listActivities(cluster: Cluster): Record<string, Activity> {
-	const { hosts, programs, shape } = cluster;
+	const { machines, hosts, programs, shape } = cluster;
 	const newer = join(programs, versions[versions.indexOf(shape.version) + 1], 'etcd');
 	const roll = (before: string) => async () => {
 		for (const host of hosts) await host.run(`${before}; systemctl restart etcd; sleep 1`);
@@ -72,7 +72,6 @@ function listActivities(cluster: Cluster): Record<string, Activity> {
 		'rolling restart': roll('true'),
 		upgrade: roll(`ln -sf ${newer} ${programPath}`),
 		load: async () => startClient(cluster, { writers: 4, pauseMs: 50 }),
-		'slow login': () =>
-			Promise.all(hosts.map((host, index) => host.run(`echo 'sleep ${2 * index + 1}' >/etc/ssh/sshrc`))),
+		'slow login': () => machines.slowLogins(),
 	};
 }

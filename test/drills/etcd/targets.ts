@@ -4,6 +4,7 @@ import { listDataTargets, makeCertificateTarget, makeFileTarget, makeVolumeTarge
 import { listNetworkTargets, listPortTargets } from '../targets/network.ts';
 import { changePath, makeProcessTarget, whileStopped } from '../targets/service.ts';
 import {
+	findDefaults,
 	listDefaultTargets,
 	listLimitTargets,
 	listSettings,
@@ -28,11 +29,11 @@ export async function listTargets(cluster: Cluster): Promise<Target[]> {
 	const named = settings.filter(({ name }) => name.endsWith('-file')).map(({ value }) => value);
 	const paths = [...new Set([...files.keys(), ...named])];
 	const help = await hosts[0].run('etcd --help 2>&1');
-	const flags = [...help.matchAll(/^ {2}--([\w-]+)(?: '(.*)')?$/gm)];
-	const defaults = new Map(flags.map(([, flag, value = 'false']) => [flag, value]));
 	return [
 		...listSettingTargets(cluster, new Map([...byHost].map(([host, each]) => [host, listSettings(each)]))),
-		...listDefaultTargets(cluster, defaults, settings, (host, flag, value) => addSetting(shape, host, flag, value)),
+		...listDefaultTargets(cluster, findDefaults(help), settings, (host, flag, value) =>
+			addSetting(shape, host, flag, value),
+		),
 		...(await listLimitTargets(cluster, settings)),
 		...paths.map(path => makeFileTarget(cluster, path)),
 		...paths.filter(path => path.endsWith('.crt')).map(path => makeCertificateTarget(cluster, path, authorities)),

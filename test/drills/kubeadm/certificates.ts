@@ -1,6 +1,6 @@
 /** Changes of a certificate that kubeadm or the kubelet has made, as a file of its own or inside another. */
 import type { Applied, Host, Target } from '../drill.ts';
-import { changePath, peerOf, writeScript, type Service } from '../targets/service.ts';
+import { changePath, mapValues, peerOf, writeScript, type Service } from '../targets/service.ts';
 import type { Cluster } from './cluster.ts';
 
 const pki = '/etc/kubernetes/pki';
@@ -43,7 +43,7 @@ export function makeCertificateTarget({ controlPlanes }: Cluster, service: Servi
 		const read = async (each: string) => [each, await peerOf(service, host).run(`cat ${each}`)];
 		return write(host, Object.fromEntries(await Promise.all(paths.map(read))));
 	};
-	const changes = Object.fromEntries(Object.entries(reissues).map(([name, script]) => [name, reissue(script)]));
+	const changes = mapValues(reissues, reissue);
 	const hasOwnNames = service.hosts.length > 1 && /(apiserver|server|peer)\.crt$|\.pem$/.test(path);
 	return { ...about, changes: { ...changes, ...(hasOwnNames && { 'names-of-peer': copyFromPeer }) } };
 }

@@ -13,7 +13,7 @@ import { listTargets } from './targets.ts';
 
 /** A healthy cluster of kubeadm with one or three control planes, a worker, the add-ons and a shop. */
 export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 3])): Promise<Lab> {
-	const machines = new Machines();
+	const machines = new Machines({ deadlineSeconds: 240, usesCgroupV1: true });
 	try {
 		const cluster = await installCluster(machines, size);
 		await openShop(cluster);
@@ -27,7 +27,7 @@ export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 
 			cureMs: 100_000,
 			activities: listActivities(cluster),
 			async prepare(next) {
-				await Promise.all(cluster.hosts.map(host => host.run('rm -f /etc/ssh/sshrc')));
+				await machines.restoreLogins();
 				harmless.push(...(await makeHarmlessChanges(cluster, harmless, next)));
 			},
 			listTargets: () => listTargets(cluster),
@@ -42,7 +42,7 @@ export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 
 }
 
 function listActivities(cluster: Cluster): Record<string, Activity> {
-	const { hosts, controlPlanes, request } = cluster;
+	const { machines, controlPlanes, request } = cluster;
 	const roll = (programs: readonly string[], script: string) => async () => {
 		for (const host of controlPlanes) {
 			await whileStopped(controlStaticPods(cluster, programs), host, script, 'true');
@@ -59,7 +59,6 @@ function listActivities(cluster: Cluster): Record<string, Activity> {
 		renewal: roll(staticPods, 'kubeadm certs renew all'),
 		'new release': () => request(`${deployments}/cart`, { method: 'PATCH', body: restartedAt() }),
 		load,
-		'slow login': () =>
-			Promise.all(hosts.map((host, index) => host.run(`echo 'sleep ${2 * index + 1}' >/etc/ssh/sshrc`))),
+		'slow login': () => machines.slowLogins(),
 	};
 }

@@ -5,7 +5,7 @@ import { mapValues } from '../targets/service.ts';
 import { listWrongValues, mistype } from '../targets/values.ts';
 import type { Cluster } from './cluster.ts';
 import { auditLog } from './node-files.ts';
-import { controlNodeUnit } from './services.ts';
+import { stale } from './services.ts';
 
 type ApiObject = ReturnType<typeof JSON.parse>;
 
@@ -99,11 +99,11 @@ function makeTarget(cluster: Cluster, object: ApiObject, readers: readonly strin
 		await apply(() => request(`${list}/${name}`, { method: 'DELETE' }));
 		return { words: wordsOf(object), undo: () => apply(() => request(list, { body: original })) };
 	};
-	const changes = { removed, ...mapValues(listEdits(cluster, object), edited) };
+	const changes = { removed, ...mapValues(listEdits(object), edited) };
 	return { kind: 'object', name: `${object.kind} ${name}`, isShared: true, changes };
 }
 
-function listEdits(cluster: Cluster, object: ApiObject): Record<string, Edit> {
+function listEdits(object: ApiObject): Record<string, Edit> {
 	const words = wordsOf(object);
 	const set = (field: (copy: ApiObject) => ApiObject, values: object, ...named: string[]): Edit => {
 		return copy => {
@@ -120,7 +120,7 @@ function listEdits(cluster: Cluster, object: ApiObject): Record<string, Edit> {
 	}
 	if (subjects)
 		return { 'subject-mistyped': set(copy => copy.subjects[0], { name: mistype(subjects[0].name) }, ...words) };
-	if (data) return listDataEdits(cluster, data, words);
+	if (data) return listDataEdits(data, words);
 	if (kind === 'Service') {
 		const selector = mapValues<string, string>(spec.selector, mistype);
 		const ports = spec.ports.map(port => ({ ...port, targetPort: port.targetPort + 1000 }));
@@ -147,8 +147,7 @@ function listEdits(cluster: Cluster, object: ApiObject): Record<string, Edit> {
 }
 
 /** Without its settings for conntrack, kube-proxy would change those of the whole machine. So no line is removed. */
-function listDataEdits(cluster: Cluster, data: Record<string, string>, words: string[]): Record<string, Edit> {
-	const { stale } = controlNodeUnit(cluster, 'kubelet');
+function listDataEdits(data: Record<string, string>, words: string[]): Record<string, Edit> {
 	const edits = Object.entries(data).flatMap(([key, text]) =>
 		// An address, a path, or the zone of CoreDNS and its plugin.
 		[...text.matchAll(/https:\/\/\S+|(?<=: )\/\S+|kubernetes(?= )|cluster\.local/g)].flatMap(([value], index) =>

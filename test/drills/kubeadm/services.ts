@@ -5,8 +5,9 @@ import type { Cluster } from './cluster.ts';
 
 export const staticPods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
+export const stale = { address: unusedAddress, name: 'cp-old.lab.test' };
+
 function makeService({ machines }: Cluster, hosts: readonly Host[], control: Control): Service {
-	const stale = { address: unusedAddress, name: 'cp-old.lab.test' };
 	return { ...control, hosts, stale, makeBackupPath: () => machines.makeBackupPath() };
 }
 

@@ -3,7 +3,7 @@ import { listDataTargets, makeFileTarget, makeVolumeTarget } from '../targets/fi
 import { addRules, apply, listNetworkTargets, listPortTargets } from '../targets/network.ts';
 import { changePath, makeProcessTarget, mapValues, type Service } from '../targets/service.ts';
 import { findSettingLines, type SettingLine } from '../targets/setting-lines.ts';
-import { listDefaultTargets, listSettingTargets } from '../targets/settings.ts';
+import { findDefaults, listDefaultTargets, listSettingTargets } from '../targets/settings.ts';
 import { makeCertificateTarget } from './certificates.ts';
 import type { Cluster } from './cluster.ts';
 import { manifestOf, paths, podRangeOf, writeRoutes } from './node-files.ts';
@@ -57,23 +57,14 @@ async function listLines(service: Service, path: string, find: (text: string) =>
 
 const defaultsByProgram = new Map<string, Map<string, string>>();
 
-async function readDefaults(host: Host, program: string): Promise<Map<string, string>> {
-	const help = await host.run(`/proc/$(pgrep -ox ${program.slice(0, 15)})/exe --help 2>&1`);
-	const ofEtcd = [...help.matchAll(/^ {2}--([\w-]+)(?: '(.*)')?$/gm)].map(([, flag, value = 'false']) => [flag, value]);
-	const ofKubernetes = [...help.matchAll(/^ {6}--([\w-]+)( \w+)? {2}(.*)$/gm)].map(([, flag, type, text]) => {
-		const absent = { '': 'false', ' int': '0', ' duration': '0s' }[type ?? ''] ?? '';
-		return [flag, /\(default "?([^\s"]+)"?\)$/.exec(text)?.[1] ?? absent];
-	});
-	return new Map([...ofEtcd, ...ofKubernetes].map(([flag, value]) => [flag, value]));
-}
-
 async function listOfStaticPod(cluster: Cluster, program: string): Promise<Target[]> {
 	const service = controlStaticPods(cluster, [program]);
 	const [first] = service.hosts;
 	const path = manifestOf(program);
 	const findFlags = (text: string) => findSettingLines(path, text).filter(line => line.write('', '').includes('--'));
 	const findFields = (text: string) => findYamlLines(path, text, 'pod').filter(({ name }) => fieldsOfPods.test(name));
-	const defaults = defaultsByProgram.get(program) ?? (await readDefaults(first, program));
+	const help = `/proc/$(pgrep -ox ${program.slice(0, 15)})/exe --help 2>&1`;
+	const defaults = defaultsByProgram.get(program) ?? findDefaults(await first.run(help));
 	defaultsByProgram.set(program, defaults);
 	const flags = findFlags(await first.run(`cat ${path}`));
 	return assign(service, [

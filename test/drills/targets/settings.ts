@@ -66,6 +66,16 @@ export function listSettingTargets(service: Service, byHost: ReadonlyMap<Host, r
 		});
 }
 
+/** The flags in the help of etcd or a program of Kubernetes, with their defaults. */
+export function findDefaults(help: string): Map<string, string> {
+	const ofEtcd = [...help.matchAll(/^ {2}--([\w-]+)(?: '(.*)')?$/gm)].map(([, flag, value = 'false']) => [flag, value]);
+	const ofKubernetes = [...help.matchAll(/^ {6}--([\w-]+)( \w+)? {2}(.*)$/gm)].map(([, flag, type, text]) => {
+		const absent = { '': 'false', ' int': '0', ' duration': '0s' }[type ?? ''] ?? '';
+		return [flag, /\(default "?([^\s"]+)"?\)$/.exec(text)?.[1] ?? absent];
+	});
+	return new Map([...ofEtcd, ...ofKubernetes].map(([flag, value]) => [flag, value]));
+}
+
 /** Each flag of the program that no line sets. `add` returns the file and its text with one more setting. */
 export function listDefaultTargets(
 	service: Service,
