@@ -18,7 +18,8 @@ key > 0 { key = /-----END / ? 0 : key - 1; match($0, /^[ \t]*/); print substr($0
 
 /**
  * Answers one question. Arguments: the seconds that a client may wait, the kind of question, and its subject. Read-only.
- * A kubelet without an API server repeats some lines ten times a second, so only the last ten of each kind are kept.
+ * A kubelet without an API server repeats some lines ten times a second, so of each kind only the first, the last ten, and
+ * the 16th, 32nd, 64th … from the end are kept. These show how long it has gone on.
  */
 const answerScript = (isExact: boolean): string => String.raw`
 ${putFunction}
@@ -53,7 +54,7 @@ public() { openssl pkey -pubout -passin pass:; }
 compare() { if [ -z "$1" ] || ! has openssl; then echo unknown; elif [ "$1" = "$2" ]; then echo matches; else echo differs; fi; }
 field() { sed -n "s/^[ -]*\"*$1\"*: *[\"']*\([^\"', ]*\).*/\1/p" "$p" | tr -d '\r' | head -n 1; }
 ending() { tail -n "$1" | tail -c 262144 | clean; }
-thinned() { awk '{ all[NR] = $0; gsub(/[0-9a-f]+/, ""); key[NR] = $0; left[$0]++ } END { for (n = 1; n <= NR; n++) if (left[key[n]]-- <= 10) print all[n] }'; }
+thinned() { awk '{ all[NR] = $0; gsub(/[0-9a-f]+/, ""); key[NR] = $0; left[$0]++ } END { for (n = 1; n <= NR; n++) { k = left[key[n]]--; while (k > 16 && k % 2 == 0) k /= 2; if (!seen[key[n]]++ || left[key[n]] < 10 || k == 16) print all[n] } }'; }
 silent() { [ -d /run/systemd/system ] && ! systemctl show -p Version >/dev/null; }
 unitfiles() {
 	for d in /etc /usr/local/lib /usr/lib /lib; do
