@@ -108,7 +108,7 @@ describe('Diagnosis of a host with real systemd, journal and sshd', function () 
 	});
 
 	it('names the timeout that a slow login needs @release', async () => {
-		await onHost(`echo 'sleep 2' >/etc/ssh/sshrc`);
+		await onHost(`echo 'sleep 5' >/etc/ssh/sshrc`);
 		try {
 			const { stdout, stderr } = await quorum(['diagnose', ...ssh('cp-1'), '--timeout', '1s'], env);
 			const [, longer = ''] =

@@ -11,6 +11,7 @@ import { followedFactNames } from '../../kubernetes/client/etcd-routes.ts';
 import type { ComponentSpec, FactName, Probe, Probes } from '../../model/facts.ts';
 import type { HostState } from '../../model/host.ts';
 import { kubernetesFacts } from '../../model/kubernetes.ts';
+import type { HostSession } from '../../net/ssh/session.ts';
 import { snapshotsKnownHere } from '../../storage/inspect/snapshots/known-here.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor } from '../diagnose.ts';
@@ -54,10 +55,11 @@ export async function diagnoseNodes(
 ): Promise<KubernetesRun> {
 	chooseChecks(options.only);
 	const logins = choice.kind === 'ssh' ? choice.hosts.map(login => ({ login, session: sessionFor(login) })) : [];
+	const loggedIn = new Set<HostSession>();
 	const remote = logins.map(
 		({ login, session }): NodeReader =>
 			(limitMs, signal) =>
-				readRemoteNode(login, session, limitMs, signal),
+				readRemoteNode(login, session, limitMs, signal, loggedIn),
 	);
 	try {
 		return await diagnoseWith(choice.kind === 'local' ? [readLocalNode] : remote, choice, options, host);

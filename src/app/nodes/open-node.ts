@@ -55,12 +55,15 @@ export async function readRemoteNode(
 	session: HostSession,
 	timeoutMs: number,
 	signal: AbortSignal,
+	loggedIn?: Set<HostSession>,
 ): Promise<ReadNode> {
 	const destination = destinationOf(ssh);
-	const inTime = AbortSignal.timeout(timeoutMs);
+	const deadline = limitLogin(timeoutMs, () => loggedIn?.size === 0);
+	const inTime = deadline.signal;
 	let isLoggedIn = false;
 	try {
-		await session.logIn(AbortSignal.any([signal, inTime]));
+		await session.logIn(AbortSignal.any([signal, inTime])).finally(deadline.clear);
+		loggedIn?.add(session);
 		isLoggedIn = true;
 		const shell = sessionShell(session, signal);
 		const state = await readHostState(shell, { timeoutMs: Math.round(timeoutMs * shareOfHost), unit });
@@ -72,10 +75,26 @@ export async function readRemoteNode(
 			throw error;
 		}
 		const isLate = !isLoggedIn && inTime.aborted;
-		const message = isLate ? describeLateLogin(ssh.name, timeoutMs / 1000) : error.message;
+		const message = isLate ? describeLateLogin(ssh.name, Number(inTime.reason) / 1000) : error.message;
 		const failure = { message, isUnreachable: isLate || error instanceof UnreachableError };
 		return { reply: { name: ssh.name, destination, failure } };
 	}
+}
+
+/** If no host has let Quorum in, a report would be empty, so the logins get this many timeouts. Quorum default. */
+const patientTimeouts = 3;
+
+/** The reason of the signal is the time that has passed. */
+function limitLogin(timeoutMs: number, areAllLate: () => boolean): { signal: AbortSignal; clear(): void } {
+	const controller = new AbortController();
+	let count = 0;
+	const timer = setInterval(() => {
+		count++;
+		if (count >= patientTimeouts || !areAllLate()) {
+			controller.abort(count * timeoutMs);
+		}
+	}, timeoutMs);
+	return { signal: controller.signal, clear: () => clearInterval(timer) };
 }
 
 /** `ssh` does not show whether the host is off or busy. */

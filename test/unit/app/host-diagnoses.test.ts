@@ -104,15 +104,17 @@ describe('Reading a host', () => {
 		);
 	});
 
-	it('names --timeout if the login is slow', async () => {
+	it('names --timeout if the login is slow, and waits longer while no other has succeeded', async () => {
 		const port = await freePort();
 		const silent = createServer(socket => socket.resume().on('error', () => socket.destroy()));
 		await once(silent.listen(port, '127.0.0.1'), 'listening');
 		const config = join(makeTempDir('login'), 'config');
 		writeFileSync(config, '');
 		const ssh = parseDestination(`127.0.0.1:${port}`, config);
-		const reading = readRemoteNode({ ssh }, sessionFor({ ssh }), 300, new AbortController().signal);
-		const { reply } = await reading.finally(() => silent.close());
+		const read = loggedIn => readRemoteNode({ ssh }, sessionFor({ ssh }), 300, new AbortController().signal, loggedIn);
+		const readings = [new Set([sessionFor({ ssh })]), new Set()].map(read);
+		const [{ reply }, alone] = await Promise.all(readings).finally(() => silent.close());
 		assert.match(reply.failure.message, /SSH login .* did not complete within 0\.3 s\. .*`--timeout 30s`/);
+		assert.match(alone.reply.failure.message, /within 0\.9 s/);
 	});
 });
