@@ -1,3 +1,4 @@
+import { alarmIn } from '../../etcd/analysis/alarms.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
@@ -34,7 +35,6 @@ export function memberAlarms(
 ): string[] {
 	const listed = answersOf(alarms).flatMap(({ answer }) => answer.filter(({ memberId }) => memberId === id));
 	const own = answersOf(statuses).find(reply => reply.endpoint === endpoint)?.answer.errors ?? [];
-	const fromStatus = own.flatMap(text => /alarm:(NOSPACE|CORRUPT)/.exec(text)?.[1] ?? []);
-	// A status contains the alarms of the whole cluster, so it is only used without an alarm list.
-	return [...new Set(answersOf(alarms).length > 0 ? listed.map(({ alarm }) => alarm) : fromStatus)];
+	const fromStatus = own.flatMap(alarmIn).filter(({ memberId }) => memberId === id || memberId === '0');
+	return [...new Set((answersOf(alarms).length > 0 ? listed : fromStatus).map(({ alarm }) => alarm))];
 }
