@@ -7,6 +7,7 @@ import { machinesOf } from '../../host/analysis/machine.ts';
 import { withHostLocations } from '../../host/host-files.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import { hostFileName, type HostReply } from '../../model/host.ts';
+import { dropForeignLines } from './foreign-lines.ts';
 
 export interface FilesOfHosts {
 	/** One entry for each host. */
@@ -22,7 +23,9 @@ export function parseFilesOfHosts(hosts: readonly HostReply[]): FilesOfHosts {
 	const isSaved = machinesOf(hosts).some(({ state }) => state.isSaved);
 	return {
 		errors: (settings, now) => files.map(own => findHostFileErrors(own, settings, now)),
-		place: report =>
-			withHostLocations(placeFindings(report, manifestSetOf(files.flat()), isSaved || undefined), report, { hosts }),
+		place: report => {
+			const placed = placeFindings(report, manifestSetOf(files.flat()), isSaved || undefined);
+			return withHostLocations(dropForeignLines(placed, report, machinesOf(hosts)), report, { hosts });
+		},
 	};
 }
