@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
 import { findDiagnosedHosts } from '../../etcd/steps/host-steps.ts';
 import { findEtcdHosts } from '../../kubernetes/analysis/etcd/known-hosts.ts';
+import { isControlPlane, isReady } from '../../kubernetes/analysis/nodes.ts';
 import { onHost, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { HostReply } from '../../model/host.ts';
@@ -44,9 +45,19 @@ export function resolveDiagnoses(steps: readonly Step[], facts: Partial<Facts>, 
 	}
 	const hint = t('If {0} is a load balancer, name the nodes behind it instead.', apiServer);
 	const text = named.length === 0 && wanted[0] === apiServer ? `${first.text} ${hint}` : first.text;
-	const resolved = isHere ? first : askForHosts({ ...first, text }, unread, failed, hosts.length > 0);
+	const resolved = isHere
+		? first
+		: askForHosts({ ...first, text }, withServer(unread, facts), failed, hosts.length > 0);
 	const withoutCall = (step: Step): Step[] => (step.text === first.text ? [] : [{ ...step, calls: [] }]);
 	return steps.flatMap(step => (step === first ? [resolved] : asking.includes(step) ? withoutCall(step) : [step]));
+}
+
+/** A worker has no kubeconfig that can read the cluster, so a diagnosis of workers alone would know less than this one. */
+function withServer(names: readonly string[], { nodes }: Partial<Facts>): readonly string[] {
+	const all = nodes?.objects ?? [];
+	const isWorker = (name: string): boolean => all.some(node => node.metadata.name === name && !isControlPlane(node));
+	const server = all.find(node => isControlPlane(node) && isReady(node));
+	return server && names.length > 0 && names.every(isWorker) ? [...names, server.metadata.name] : names;
 }
 
 function askForHosts(step: Step, unread: readonly string[], failed: readonly string[], hasRead: boolean): Step {
