@@ -157,8 +157,17 @@ function* findCandidates(
 	return found;
 }
 
-export function toFoundCause({ id, title, isFallback, proposed, steps, findings, after }: Candidate): FoundCause {
-	const { because, evidence, impact, layer, effect, anchor, verify, location, urgentIf } = proposed;
+/** A cause that names only the part that fails leaves the reason open. One about load names a reason, on weak evidence. */
+function judgeCertainty({ isFallback, isProved, proposed }: Candidate): NonNullable<FoundCause['certainty']> {
+	if (proposed.isQuote || proposed.isPointer || (isFallback && proposed.impact !== 'load')) {
+		return 'open';
+	}
+	return isProved ? 'proved' : 'likely';
+}
+
+export function toFoundCause(candidate: Candidate): FoundCause {
+	const { id, title, isFallback, proposed, steps, findings, after } = candidate;
+	const { because, evidence, impact, layer, effect, anchor, location, urgentIf } = proposed;
 	return {
 		cause: id,
 		title,
@@ -168,13 +177,13 @@ export function toFoundCause({ id, title, isFallback, proposed, steps, findings,
 		action: actionText(steps),
 		steps,
 		isFallback,
+		certainty: judgeCertainty(candidate),
 		explains: findings.map(findingKey),
 		...(after && { after }),
 		...(layer !== undefined && { layer }),
 		...(effect !== undefined && { effect }),
 		...(urgentIf !== undefined && { urgentIf }),
 		...(anchor && { anchor }),
-		...(verify !== undefined && { verify }),
 		...(location && { location }),
 	};
 }

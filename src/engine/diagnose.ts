@@ -25,7 +25,7 @@ import type { CommandWriter } from './commands.ts';
 import { withKeys } from './finding-keys.ts';
 import { withinLimits, type AccessLimits } from './limits.ts';
 import { withSafeRemedies } from './off-limits.ts';
-import { findHints, type LeadFinder } from './leads.ts';
+import { completeReport, type LeadFinder } from './leads.ts';
 import { factsFor } from './partial-facts.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
 import { describeRemedy, hasOneVoter } from './remedy.ts';
@@ -132,8 +132,7 @@ export function* diagnosing(
 	}
 	yield;
 	// A bug in the leads must not cost the report, and is logged.
-	const hints = new Crashes(secrets).attempt('leads', () => findHints(report, standing, checks, leadFinder), {});
-	return { ...report, ...hints };
+	return new Crashes(secrets).attempt('leads', () => completeReport(report, found, checks, leadFinder), report);
 }
 
 /** Decided once for the cluster and once for each host: a check can have thousands of findings. */

@@ -25,13 +25,12 @@ export interface Explained {
 	readonly hostSummary?: string | undefined;
 	readonly saved?: Report['saved'];
 	readonly openError?: string;
+	readonly anomalies?: Report['anomalies'];
 }
 
 export interface ExplainedCause extends FoundCause {
 	readonly steps: readonly ActionStep[];
 	readonly findings: readonly Finding[];
-	/** Causes that explain the same findings equally well; `verify` says how to tell them apart. */
-	readonly alternatives: readonly FoundCause[];
 }
 
 /** Equal findings for several subjects. */
@@ -67,6 +66,7 @@ export function explain(report: Report): Explained {
 		...(hasUnreadFiles(report) && { isPartial: true }),
 		hostSummary: report.hostSummary,
 		...(report.openError !== undefined && { openError: report.openError }),
+		...(report.anomalies && { anomalies: report.anomalies }),
 		...(report.saved && { saved: report.saved }),
 	};
 }
@@ -139,18 +139,15 @@ function pickCauses(found: readonly FoundCause[], findings: readonly Finding[]):
 		);
 		const ranked = roots.length > 0 ? roots : useful;
 		ranked.sort((a, b) => Number(a.each.isFallback) - Number(b.each.isFallback) || weightOf(b) - weightOf(a));
-		const [best, ...others] = ranked;
+		const [best] = ranked;
 		if (!best) {
 			return picked;
 		}
-		const alternatives = others
-			.filter(({ each, covers }) => best.each.verify && each.verify && covers.every(one => best.covers.includes(one)))
-			.map(({ each }) => each);
-		[best.each, ...alternatives].forEach(each => rest.delete(each));
+		rest.delete(best.each);
 		best.covers.forEach(finding => left.delete(finding));
 		// A finding that several causes explain is shown with the first one.
 		const { steps = [{ kind: 'manual', text: best.each.action }] } = best.each;
-		picked.push({ ...best.each, steps, findings: best.covers, alternatives });
+		picked.push({ ...best.each, steps, findings: best.covers });
 	}
 }
 

@@ -6,17 +6,22 @@ import { spreadingSymptoms } from '../model/symptom-checks.ts';
 import { isAboutApplication, isOfApplications } from './applications.ts';
 import type { Candidate } from './candidate.ts';
 import type { Check } from './check.ts';
-import { explain, type ExplainedCause } from './explain.ts';
+import { explain, type Explained, type ExplainedCause } from './explain.ts';
 import { decideFirstLine, isFailing } from './first-line.ts';
 import type { Report } from './report.ts';
+import { addSuspects, type Suspect } from './suspects.ts';
 import { canWait } from './urgency.ts';
 
-/** Looks behind findings. It is asked only if something is broken. */
+/** Looks behind findings, at errors, settings and changes. */
 export interface LeadFinder {
 	findLeads(findings: readonly Finding[]): Lead[];
 	/** Only the settings in which the broken nodes differ from the others. */
 	compareWithPeers(findings: readonly Finding[]): Lead[];
 	listChanges(findings: readonly Finding[]): string[];
+	/** The difference that the evidence of a cause points to. */
+	findSuspect(cause: ExplainedCause): Suspect | undefined;
+	/** The errors that go on, and that nothing in the report accounts for. */
+	findOpenErrors(explained: Explained, leads: readonly Lead[]): Lead | undefined;
 }
 
 /** A part of the cluster does not work, also if the finding is only a warning. */
@@ -36,11 +41,27 @@ const failures: readonly CheckId[] = [
 	'kubernetes/pods-not-scheduled',
 ];
 
+/** Adds what the causes leave open. */
+export function completeReport(
+	report: Report,
+	found: readonly Candidate[],
+	checks: readonly Check[],
+	finder: LeadFinder,
+): Report {
+	const standing = found.filter(each => each.findings.length > 0);
+	const hints = findHints(report, standing, checks, finder);
+	const anomalies = finder.findOpenErrors(explain(report), hints.leads ?? []);
+	// No step may change a host that is off limits.
+	const isRestricted = report.crashed !== undefined || found.some(({ proposed }) => proposed.offLimits);
+	const located = isRestricted ? report : addSuspects(report, finder.findSuspect);
+	return { ...located, ...hints, ...(anomalies && { anomalies }) };
+}
+
 /**
  * Leads if the reason is open, and else the changes that came before the causes, and what differs if no line is known.
  * `standing` has the order of `causes`.
  */
-export function findHints(
+function findHints(
 	report: Report,
 	standing: readonly Candidate[],
 	checks: readonly Check[],

@@ -23,10 +23,9 @@ export function provedPart(report: Report, checks: readonly Check[], rules: read
 	const waiting = new Set(checks.filter(waits).map(({ id }) => id));
 	const open = new Set(rules.filter(waits).flatMap(rule => [rule, ...(rule.variants?.() ?? [])].map(({ id }) => id)));
 	const isElecting = mayBeElecting(report);
-	const isProved = ({ cause, impact, isFallback, alternatives, findings }: ExplainedCause): boolean =>
+	const isProved = ({ cause, impact, isFallback, findings }: ExplainedCause): boolean =>
 		!open.has(cause) &&
 		impact !== 'load' &&
-		alternatives.length === 0 &&
 		!(isFallback && isElecting) &&
 		findings.some(({ check }) => !waiting.has(check) && !ofElections.includes(check));
 	const proved = explain(report).causes.filter(isProved);
@@ -42,7 +41,8 @@ export function provedPart(report: Report, checks: readonly Check[], rules: read
 		proved.some(({ cause, explains }) => cause === found.cause && explains.join() === found.explains.join()),
 	);
 	const note = t('Sampling goes on. The complete report can have more causes.');
-	return { ...report, verdicts, causes, notes: [...report.notes, note] };
+	const { anomalies: _anomalies, ...certain } = report;
+	return { ...certain, verdicts, causes, notes: [...report.notes, note] };
 }
 
 /** The complete report, with a note for each cause of the early one that it no longer has. */

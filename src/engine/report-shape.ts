@@ -62,6 +62,8 @@ export const reportShape = v.object({
 	changes: v.exactOptional(texts),
 	/** Only if something is broken, and no cause gives the reason. */
 	leads: v.exactOptional(v.array(leadShape)),
+	/** Errors that go on in logs, and that no cause, finding or lead accounts for. */
+	anomalies: v.exactOptional(leadShape),
 	/** Remarks about the run itself, for example that TLS was not verified. */
 	notes: texts,
 	/** IDs of the checks and causes that threw; missing if none did. `notes` has the errors. */

@@ -13,7 +13,7 @@ export function decideUrgency(cause: JudgedCause, { state, kubernetes }: Cluster
 	if (steps.length > 0 && steps.every(({ kind }) => kind === 'wait')) {
 		return 'none';
 	}
-	const isUnknown = state?.reads === 'unknown' && kubernetes === undefined;
+	const isUnknown = state?.reads === 'unknown' && kubernetes === undefined && urgentIf === undefined;
 	const isHarmless = impact === 'load' || (impact === 'redundancy' && (state?.tolerates ?? 0) > 0);
 	const isPartOfOutage = state?.reads === 'fail' && findings.some(({ severity }) => severity === 'error');
 	if (isUnknown || !isHarmless || isPartOfOutage) {

@@ -24,6 +24,7 @@ export type StateQuestion =
 	| 'digests'
 	| 'keys'
 	| 'kernel'
+	| 'firewall'
 	| 'service'
 	| 'process'
 	| 'found'

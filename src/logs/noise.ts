@@ -10,6 +10,7 @@ const usualErrors = [
 	/Failed to (?:process watch event|create existing container)|Unable to fetch (?:container|pod) \w+ (?:hosts )?stats/,
 	/shim disconnected|^cleanup warnings|^copy shim log|closed fifo|ttrpc: (?:closed|received message on inactive stream)/,
 	/^(?:collecting metrics for|failed to (?:exec in container|get usage for snapshot))|ExecSync /,
+	/^Failed to get status for pod.{0,500}no relationship found between node/,
 	// The same, about optional parts of a node.
 	/oom_score_adj|probe (?:failed|already exists)|skip loading plugin|snapshotter\.v1\.|could not use snapshotter|Nameserver limits/,
 	/status check may not have completed yet|pleg has yet to be successful|invalid capacity 0 on image filesystem/,

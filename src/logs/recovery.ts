@@ -11,7 +11,9 @@ export function recoveredAt({ groups }: LogDigest, group: LogGroup): number | un
 	const lastOf = (lines: readonly LogGroup[]): number => Math.max(...lines.map(({ last }) => last ?? Number.NaN));
 	const end = lastOf(groups.filter(({ line }) => ids.includes(line)));
 	const faults = groups.filter(({ line }) => ruleNamed(line)?.topic === topic && !ids.includes(line));
-	return !group.isFatal && !ids.includes(group.line) && end > lastOf(faults) ? end : undefined;
+	// A transfer of the leadership can end within the same millisecond.
+	const isLater = end > lastOf(faults) || (topic === 'no-leader' && end === lastOf(faults));
+	return !group.isFatal && !ids.includes(group.line) && isLater ? end : undefined;
 }
 
 /** Whether the log goes on without these lines for longer than their period allows. */

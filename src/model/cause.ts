@@ -16,6 +16,8 @@ type SetByEngine =
 	| 'explains'
 	| 'location'
 	| 'after'
+	| 'certainty'
+	| 'verify'
 	| 'stopsWorkload';
 
 /** Why something is wrong, and what to do first. */

@@ -26,6 +26,8 @@ export const kubernetesFacts: readonly KubernetesFact[] = [
 	'bundleCertificates',
 	'clusterApiReferences',
 	'podLogs',
+	'systemLogs',
+	'listAccess',
 	'etcdAccess',
 ];
 

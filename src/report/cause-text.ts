@@ -3,7 +3,7 @@ import { actionLines } from '../engine/action-text.ts';
 import { shownCommands } from '../engine/shown-commands.ts';
 import { explain, type Explained, type ExplainedCause } from '../engine/explain.ts';
 import type { Report } from '../engine/report.ts';
-import { sentencesOf, urgencyOf } from './headline.ts';
+import { markCertainty, sentencesOf, urgencyOf } from './headline.ts';
 import { severityWord } from './report-words.ts';
 import { sinceInWords } from './since.ts';
 import { formatLocation, wrapped } from './text-lines.ts';
@@ -27,7 +27,7 @@ export function causeSections(report: Report, explained: Explained, options: Cau
 	const more = rest.length - maxNamed;
 	return [
 		shown.flatMap((each, index) => [
-			`${index + 1}. ${each.title} (${whenOf(each, report, explained)})`,
+			`${index + 1}. ${each.title} (${whenOf(each, report, explained)})${markCertainty(each)}`,
 			...causeLines(each, sentencesOf(each, explained), options),
 		]),
 		rest.slice(0, maxNamed).flatMap((each, index) => {
@@ -50,7 +50,7 @@ function causeLines(
 	sentences: readonly string[],
 	{ details, shownEarly }: CauseOptions,
 ): string[] {
-	const { steps, location, findings, alternatives, verify } = each;
+	const { steps, location, findings } = each;
 	const indent = '   ';
 	const isShown = shownEarly && !details && explain(shownEarly).causes.some(early => isSameAction(early, each));
 	const more = details ? 0 : sentences.length - maxSentences;
@@ -65,10 +65,6 @@ function causeLines(
 		...(isShown
 			? [`${indent}→ ${t('Follow the steps that are printed above.')}`]
 			: stepLines(steps, indent, details ?? false)),
-		...(alternatives.length > 0 && verify ? wrapped(indent + t('To be sure: {0}', verify), indent) : []),
-		...alternatives.flatMap(other =>
-			wrapped(indent + t('Or {0}. To be sure: {1}', other.because, other.verify ?? ''), indent),
-		),
 		...(details
 			? [
 					indent + t('Explains:'),

@@ -46,6 +46,10 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	if (openError !== undefined) {
 		sentences.push(openError);
 	}
+	if (explained.anomalies && !line.cause && openError === undefined) {
+		const programs = namesOf(explained.anomalies.items.flatMap(({ component }) => component ?? []));
+		sentences.push(t('Errors go on in the log of {0}, and Quorum cannot explain them.', programs));
+	}
 	return sentences.join(' ');
 }
 
@@ -117,4 +121,15 @@ export function urgencyOf(cause: JudgedCause, cluster: ClusterStates): string {
 		case 'none':
 			return t('nothing to do now');
 	}
+}
+
+/** Undefined for a cause that an earlier release stored. */
+export function describeCertainty({ certainty }: ExplainedCause): string | undefined {
+	return certainty && { proved: t('proved'), likely: t('most likely'), open: t('reason not known') }[certainty];
+}
+
+/** The end of the title of a cause. */
+export function markCertainty(cause: ExplainedCause): string {
+	const words = describeCertainty(cause);
+	return words === undefined ? '' : ` – ${words}`;
 }

@@ -1,5 +1,6 @@
 import type { CheckVerdict, Report } from '../engine/diagnose.ts';
 import { explain, type ExplainedCause } from '../engine/explain.ts';
+import { decideUrgency } from '../engine/urgency.ts';
 import type { Finding, Subject } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import type { Lead } from '../model/shapes/lead-shape.ts';
@@ -23,6 +24,7 @@ export function jsonReportOf(report: Report, quorum: string): Record<string, unk
 		...(explained.state && { state: explained.state }),
 		causes: explained.causes.map(each => causeOf(each, report)),
 		...(report.leads && { leads: report.leads.map(formatLead) }),
+		...(report.anomalies && { anomalies: formatLead(report.anomalies) }),
 		cluster: report.cluster,
 		members: report.members.map(memberOf),
 		verdicts: report.verdicts.map(verdict => verdictOf(verdict, report)),
@@ -49,21 +51,19 @@ export function jsonReportOf(report: Report, quorum: string): Record<string, unk
 }
 
 function causeOf(each: ExplainedCause, report: Report): Record<string, unknown> {
-	const { cause, title, because, impact, evidence, action, steps, verify, location, findings, alternatives } = each;
+	const { cause, title, because, impact, evidence, action, steps, certainty, location, findings } = each;
 	return {
 		cause,
 		title,
 		because,
 		impact,
+		urgency: decideUrgency(each, report),
+		...(certainty && { certainty }),
 		evidence,
 		action,
 		steps,
 		...(location && { location }),
 		explains: findings.map(finding => briefly(finding, report)),
-		...(alternatives.length > 0 && {
-			verify,
-			alternatives: alternatives.map(other => ({ cause: other.cause, because: other.because, verify: other.verify })),
-		}),
 	};
 }
 

@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import { wholeMessage } from '../base/whole-message.ts';
 import type { Report } from '../engine/report.ts';
 import type { Lead, LeadItem } from '../model/shapes/lead-shape.ts';
 import { code, literal } from './markdown-text.ts';
@@ -37,15 +38,37 @@ export function leadLines({ leads }: Report, details = false): string[] {
 }
 
 export function leadsInMarkdown({ leads = [] }: Report): string[][] {
-	const sections = leads.flatMap(lead => [
-		[`### ${leadTitle(lead)}`],
-		[
-			...lead.items.map(item => {
-				const place = findPlace(item);
-				return `- ${literal(item.text)}${place === undefined ? '' : ` ${code(place)}`}`;
-			}),
-			...(lead.total > lead.items.length ? [`- ${t('{0} more', lead.total - lead.items.length)}`] : []),
-		],
-	]);
+	const sections = leads.flatMap(lead => [[`### ${leadTitle(lead)}`], listInMarkdown(lead)]);
 	return sections.length > 0 ? [[`## ${leadsTitle()}`], ...sections] : [];
+}
+
+function listInMarkdown({ items, total }: Lead): string[] {
+	const lines = items.map(item => {
+		const place = findPlace(item);
+		return `- ${literal(item.text)}${place === undefined ? '' : ` ${code(place)}`}`;
+	});
+	return total > items.length ? [...lines, `- ${t('{0} more', total - items.length)}`] : lines;
+}
+
+export function anomaliesTitle(): string {
+	return t('Errors that Quorum cannot explain');
+}
+
+const maxAnomalyLength = 280;
+
+/** Without `details`, at most three lines, because real clusters always log errors. */
+export function anomalyLines({ anomalies }: Report, details = false): string[] {
+	const { items = [], total = 0 } = anomalies ?? {};
+	if (details) {
+		const lines = items.flatMap(({ text, source = '' }) => [...wrapped(`? ${text}`, '  '), `  ${source}`]);
+		return total > items.length ? [...lines, `? ${t('{0} more', total - items.length)}`] : lines;
+	}
+	const shown = items.slice(0, total > maxLeadItems ? maxLeadItems - 1 : maxLeadItems);
+	const lines = shown.map(({ text }) => `? ${wholeMessage(text, maxAnomalyLength)}`);
+	const more = total - shown.length;
+	return more > 0 ? [...lines, `? ${t('{0} more. Use --details to list them.', more)}`] : lines;
+}
+
+export function anomaliesInMarkdown({ anomalies }: Report): string[][] {
+	return anomalies ? [[`## ${anomaliesTitle()}`], listInMarkdown(anomalies)] : [];
 }

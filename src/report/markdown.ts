@@ -4,8 +4,8 @@ import { explain, type Explained, type ExplainedCause } from '../engine/explain.
 import { severities, type Finding, type Subject, type Verdict } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { t } from '../base/localize.ts';
-import { headlineOf, sentencesOf, urgencyOf } from './headline.ts';
-import { leadsInMarkdown } from './lead-text.ts';
+import { headlineOf, markCertainty, sentencesOf, urgencyOf } from './headline.ts';
+import { anomaliesInMarkdown, leadsInMarkdown } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { code, documentOf, literal, table } from './markdown-text.ts';
 import type { ReportedRun } from './run.ts';
@@ -27,6 +27,7 @@ export function toMarkdown({ report, checks }: ReportedRun, quorum: string): str
 		report.notes.map(note => `> ⚠ ${literal(note)}`),
 		...causeSections(explained),
 		...leadsInMarkdown(report),
+		...anomaliesInMarkdown(report),
 		...listSavedSections(report).map(({ title, items }) => [
 			`**${title}**`,
 			'',
@@ -54,11 +55,10 @@ export function toMarkdown({ report, checks }: ReportedRun, quorum: string): str
 /** Each cause with its action and the findings that it explains. */
 function causeSections(explained: Explained): string[][] {
 	return explained.causes.flatMap((cause, index) => [
-		[`## ${index + 1}. ${literal(cause.title)} (${urgencyOf(cause, explained)})`],
+		[`## ${index + 1}. ${literal(cause.title)} (${urgencyOf(cause, explained)})${markCertainty(cause)}`],
 		[...sentencesOf(cause, explained).map(sentence => `- ${literal(sentence)}`), ...placesOf(cause)],
 		[`**${t('What to do:')}**`],
 		stepsInMarkdown(cause.steps),
-		cause.alternatives.map(other => t('Or {0}. To be sure: {1}', literal(other.because), other.verify ?? '')),
 		[t('Explains:'), ...cause.findings.map(({ message, check }) => `- ${literal(message)} ${code(check)}`)],
 	]);
 }

@@ -8,7 +8,7 @@ import { textTable } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
 import { headlineOf, summarize, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
-import { leadLines } from './lead-text.ts';
+import { anomalyLines, leadLines } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
 import { listSavedSections } from './bundle/saved-words.ts';
@@ -115,10 +115,11 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),
-		isQuiet && !report.isUnexplained && !options.isBrief ? [nothingFound(report)] : [],
+		isQuiet && !report.isUnexplained && !report.anomalies && !options.isBrief ? [nothingFound(report)] : [],
 		causes.length > 0 ? leads : [],
 		[...groupLines(risks, report, options), ...groupLines(listed, report, options)],
 		causes.length > 0 ? [] : leads,
+		anomalyLines(report, options.details),
 		planOptionLines(report, explained, options),
 		unknown === 0
 			? []

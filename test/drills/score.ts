@@ -40,6 +40,9 @@ export function score(drill: About, { report: whole, code }: Result): Score {
 	if (drill.faults.length === 0) return saysActNow(report) ? 'false' : code === 2 ? 'missed' : 'calm';
 	if (first && drill.faults.some(fault => pointsAt(claimOf(first), fault))) return 'right';
 	if (first && isFalse(first, drill)) return 'false';
+	// The first line then says that errors go on. One about something else does not count.
+	const anomalies = (report.anomalies?.items ?? []).slice(0, 2);
+	if (anomalies.some(({ text }) => drill.faults.some(fault => pointsAt({ texts: [text] }, fault)))) return 'shown';
 	if (!first && code !== 2 && !saysActNow(report)) return 'all-clear';
 	return listShown(report).some(part => drill.faults.some(fault => pointsAt(part, fault))) ? 'shown' : 'missed';
 }
@@ -60,7 +63,9 @@ function omitLackOfCpu(report: Result['report']): Result['report'] {
 function saysActNow({ causes = [], verdicts = [], state }): boolean {
 	const hasError = ({ check, findings = [] }) =>
 		!hygiene.includes(check) && findings.some(({ severity }) => severity === 'error');
-	return causes.length > 0 ? causes.some(cause => decideUrgency(cause, { state }) === 'now') : verdicts.some(hasError);
+	return causes.length > 0
+		? causes.some(cause => (cause.urgency ?? decideUrgency(cause, { state })) === 'now')
+		: verdicts.some(hasError);
 }
 
 /** A step behind a check is left to that check. Data that the fault itself has damaged was not kept by the undo, but put back. */

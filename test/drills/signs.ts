@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import type { Change } from './drill.ts';
 
 const link = ['etcd/peer-link-broken', 'host/peer-connections-fail', 'host/peers-unreachable'];
-const endpoint = ['host/endpoint-unreachable'];
+const endpoint = ['host/endpoint-unreachable', 'host/port-blocked'];
 
 /** For targets that have no name in a file. The key is `KIND/TARGET/CHANGE`, or its start. */
 const idsByChange: Readonly<Record<string, readonly string[]>> = {
@@ -48,8 +48,8 @@ export function hasName(text: string, name: string): boolean {
 
 /** The other ways to write a word. */
 function listSpellings(word: string, kind: Change['kind']): string[] {
-	// A certificate or a key without its folder.
-	if (/^\/.*\.(crt|key)$/.test(word)) return [basename(word)];
+	// A certificate, a key or a kubeconfig without its folder.
+	if (/^\/.*\.(crt|key)$|^\/etc\/kubernetes\/[\w-]+\.conf$/.test(word)) return [basename(word)];
 	// A field at the end of its whole path.
 	if (kind === 'pod') return [`.${word}`];
 	// A flag as Go names it in errors, such as `CertFile`.

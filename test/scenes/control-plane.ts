@@ -1,3 +1,5 @@
+import administratorDenied from '../../src/kubernetes/checks/control-plane/administrator-denied.ts';
+import apiAccessFails from '../../src/kubernetes/checks/control-plane/api-access-fails.ts';
 import apiServerLosesEtcd from '../../src/kubernetes/checks/control-plane/api-server-loses-etcd.ts';
 import apiServerMissing from '../../src/kubernetes/checks/control-plane/api-server-missing.ts';
 import apiServerNotReady from '../../src/kubernetes/checks/control-plane/api-server-not-ready.ts';
@@ -212,7 +214,39 @@ function refusedBy(error: string): KubeObject {
 	);
 }
 
+const ofAdministrator = {
+	client: {
+		subject: 'O=kubeadm:cluster-admins, CN=kubernetes-admin',
+		issuer: 'CN=kubernetes',
+		names: [],
+		notBefore: ago(60),
+		notAfter: ago(-60),
+		serverAuth: false,
+		clientAuth: true,
+	},
+};
+
+function deniedController(minutesAgo: number) {
+	const container = 'kube-controller-manager';
+	const error = 'User "system:serviceaccount:kube-system:job-controller" cannot create resource "pods" in API group ""';
+	const lines = [1, 0.5, 0].map(earlier => `${ago(minutesAgo + earlier)} [ERROR] pods is forbidden: ${error}`);
+	return {
+		pods: [staticPodOf(container, 'cp-1')],
+		systemLogs: [{ namespace: 'kube-system', pod: `${container}-cp-1`, container, previous: false, lines }],
+	};
+}
+
 export const controlPlaneScenes: readonly Scene[] = [
+	scene(administratorDenied, [{ kubernetesCertificates: ofAdministrator, listAccess: { isDenied: false } }], {
+		name: 'admin.conf may list nothing',
+		given: { kubernetesCertificates: ofAdministrator, listAccess: { isDenied: true } },
+		findings: [{ severity: 'error', message: /CN=kubernetes-admin" may not list/ }],
+	}),
+	scene(apiAccessFails, [deniedController(30)], {
+		name: 'a controller is denied its work',
+		given: deniedController(0),
+		findings: [{ severity: 'error', data: { component: 'kube-controller-manager' } }],
+	}),
 	scene(cacheNewerThanEtcd, [{ cacheSample: [{ name: 'a', cached: 90, stored: 90 }] }], {
 		name: 'etcd is behind the cache',
 		given: { cacheSample: [{ name: 'a', cached: 90, stored: 70 }] },

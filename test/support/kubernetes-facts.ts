@@ -13,6 +13,8 @@ export function kubernetesFactsOf(overrides: Partial<KubernetesFacts> = {}): Kub
 		apiServerVersion: { gitVersion: 'v1.36.3', major: 1, minor: 36 },
 		cacheSample: [{ name: 'kube-scheduler', cached: 900, stored: 901 }],
 		storageReads: [],
+		systemLogs: [],
+		listAccess: { isDenied: false },
 		throttledRequests: { delayed: 0, refused: 0 },
 		apiServerClock: { offsetMs: 120, uncertaintyMs: 502 },
 		kubernetesCertificates: { server: 'https://10.0.0.1:6443', authorities: [] },

@@ -6,7 +6,7 @@ import { runInProcess, type Printed } from './run-in-process.ts';
 /** What Quorum makes of each recording, case and kept drill. `npm run reports` writes it. */
 export const tablePath = join(import.meta.dirname, '..', 'reports.tsv');
 
-export const tableHead = 'input\texit code\tcauses, each with its steps';
+export const tableHead = 'input\texit code\tcauses, each with its steps\tcertainty of each\tlogs with open errors';
 
 export interface Result {
 	readonly code: number;
@@ -41,7 +41,9 @@ export function writeRow(name: string, { code, report }: Result): string {
 	const causes = (report.causes ?? []).map(
 		({ cause, steps = [] }) => `${cause} (${steps.map(describeIntent).join(' ')})`,
 	);
-	return [name, code, causes.join('; ') || '-'].join('\t');
+	const certainties = (report.causes ?? []).map(({ certainty }) => certainty);
+	const open = (report.anomalies?.items ?? []).map(({ component }) => component);
+	return [name, code, ...[causes, certainties, open].map(column => column.join('; ') || '-')].join('\t');
 }
 
 /** The rows whose names start like this. */

@@ -1,6 +1,7 @@
 import { yamlText } from '../../base/yaml-text.ts';
 import { defaultSettings } from '../../engine/check.ts';
 import { factsNeeded } from '../../engine/diagnose.ts';
+import { systemLogsPermission } from '../../kubernetes/client/pod-logs.ts';
 import { kubernetesResources, resourceNames, type KubernetesResource } from '../../model/kubernetes-resources.ts';
 import type { Permission } from '../../model/permission.ts';
 import { minimalRole } from '../../report/minimal-role.ts';
@@ -72,6 +73,7 @@ function permissions(): Permission[] {
 			only ? { verbs: ['get'], group, resource, ...only } : { verbs: ['list'], group, resource },
 		),
 		cacheSamplePermission,
+		systemLogsPermission,
 		{ verbs: ['get'], page: '/metrics' },
 	];
 }

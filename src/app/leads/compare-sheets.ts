@@ -9,6 +9,8 @@ export interface Difference {
 	readonly expected: Setting | undefined;
 	/** Those that have `expected`; empty for a baseline. */
 	readonly peers: readonly Sheet[];
+	/** See `Baseline`. */
+	readonly isDefault?: true | undefined;
 }
 
 /** Stands for any name or address of the node in a value. */
@@ -55,14 +57,14 @@ export function compareWithPeers(sheet: Sheet, peers: readonly Sheet[]): Differe
 	});
 }
 
-export function compareWithBaseline(sheet: Sheet, { values, isComplete }: Baseline): Difference[] {
+export function compareWithBaseline(sheet: Sheet, { values, isComplete, isDefault }: Baseline): Difference[] {
 	// Saved output need not show the addresses of a machine.
 	const lacksAddress = !sheet.aliases.some(alias => /^[\d.]+$|:/.test(alias));
 	return [...new Set([...sheet.settings.keys(), ...values.keys()])].flatMap((key): Difference[] => {
 		const [own, value] = [sheet.settings.get(key), values.get(key)];
 		if (value === undefined) {
 			return own && !values.has(key) && isComplete(key, own.value)
-				? [{ sheet, key, own, expected: undefined, peers: [] }]
+				? [{ sheet, key, own, expected: undefined, peers: [], isDefault }]
 				: [];
 		}
 		const isSame =

@@ -73,25 +73,34 @@ function readAlike(facts: Partial<Facts>, suspects: readonly string[], sources: 
 	);
 }
 
-/** Whether an error has the name of the setting, or a part in which the values differ. */
-function isNamed({ sheet, key, own, expected }: Difference, { errors }: Signs): boolean {
+function isNamed(difference: Difference, { errors }: Signs): boolean {
+	const { own, expected } = difference;
+	const lacksQuoted = own !== undefined && isValueQuoted({ ...difference, own: expected, expected: own }, errors);
+	return lacksQuoted || isKeyQuoted(difference, errors) || isValueQuoted(difference, errors);
+}
+
+/** Whether an error has a part of the value that the usual one lacks. */
+export function isValueQuoted({ sheet, own, expected }: Difference, errors: readonly string[]): boolean {
 	const split = (value = ''): string[] => neutralize(value, sheet).split(/[\s,=]|\w{1,10}:\/\/|<node>/);
 	const [here = [], usual = []] = [own, expected].map(each =>
 		each?.isDigest || isMasked(each?.value) ? [] : split(each?.value),
 	);
-	const values = [...here.filter(word => !usual.includes(word)), ...usual.filter(word => own && !here.includes(word))];
-	const name = key.startsWith('/')
-		? key.split(' ', 1).join('')
-		: (key
-				.replace(/^--/, '')
-				.split(/[^\w-]/)
-				.at(-1) ?? '');
-	// A plain word, such as `image` or `true`, is in many errors.
-	const words = [name, ...values].filter(word => word.length >= 4 && !/^[a-z]{1,9}$/.test(word));
-	return words.some(word => errors.some(error => error.toLowerCase().includes(word.toLowerCase())));
+	return here.some(word => !usual.includes(word) && isQuoted(word, errors));
 }
 
-function isChanged({ sheet, own }: Difference, changes: Signs['changes']): boolean {
+/** A switch is named by what it turns on. */
+export function isKeyQuoted({ key }: Difference, errors: readonly string[]): boolean {
+	const name = key.startsWith('/') ? key.split(' ')[0] : key.split(/[^\w-]/).at(-1);
+	return isQuoted(name?.replace(/^--(?:(?:allow|enable)-(?=.{10}))?/, '') ?? '', errors);
+}
+
+/** A plain word, such as `image` or `true`, is in many errors. */
+function isQuoted(word: string, errors: readonly string[]): boolean {
+	const isTelling = word.length >= 4 && !/^[a-z]{1,9}$/.test(word);
+	return isTelling && errors.some(error => error.toLowerCase().includes(word.toLowerCase()));
+}
+
+export function isChanged({ sheet, own }: Difference, changes: Signs['changes']): boolean {
 	const path = (own ?? sheet.home)?.path ?? '';
 	return changes.some(
 		({ kind, names, nodes }) => kind === 'file' && names.includes(path) && nodes.includes(sheet.node),

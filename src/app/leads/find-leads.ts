@@ -4,9 +4,11 @@ import type { Finding } from '../../model/finding.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
 import { describeChange, findRecentChanges } from '../recent-changes.ts';
+import { makeAccount } from './account.ts';
 import { findDifferences } from './differences.ts';
 import type { Change, LeadSource, LoggedError } from './lead-source.ts';
-import { toChangeItem, toDifferenceItem, toErrorItem } from './lead-words.ts';
+import { toAnomalyItems, toChangeItem, toDifferenceItem, toErrorItem } from './lead-words.ts';
+import { findSuspect } from './suspect-setting.ts';
 import { findEarliest, findTrouble, type Trouble } from './trouble.ts';
 
 const maxErrors = 2;
@@ -26,6 +28,13 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 				items.filter(({ peers = [] }) => peers.length > 0),
 				item => [item],
 			);
+		},
+		findSuspect: cause => findSuspect(facts, cause, sources),
+		findOpenErrors: (explained, leads) => {
+			const quoted = leads.flatMap(({ items }) => items.map(({ text }) => text));
+			const kinds = [...Map.groupBy(makeAccount(facts, explained, sources).open, ({ kind }) => kind).values()];
+			const unquoted = kinds.filter(alike => !alike.some(({ line }) => quoted.some(text => text.includes(line))));
+			return toLead('error', unquoted, alike => toAnomalyItems(alike, facts.now ?? 0))[0];
 		},
 		listChanges: findings => {
 			const { now = 0 } = facts;

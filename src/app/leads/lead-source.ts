@@ -8,6 +8,8 @@ export interface LeadSource {
 	findParts(facts: Partial<Facts>, findings: readonly Finding[]): Part[];
 	/** The most telling first. */
 	readErrors?(facts: Partial<Facts>, part: Part): LoggedError[];
+	/** The errors that go on in running components, and that healthy runs do not have. */
+	listAnomalies?(facts: Partial<Facts>): Anomaly[];
 	/** Those of all nodes, or of `suspects` and some of their peers. */
 	readSheets(facts: Partial<Facts>, suspects: readonly string[]): Sheet[];
 	/** What the installer generates in place of a sheet. */
@@ -46,6 +48,12 @@ export interface LoggedError {
 	readonly isSymptom?: boolean | undefined;
 }
 
+export interface Anomaly extends LoggedError {
+	readonly layer: Layer;
+	/** Equal for the same error of the same program on other nodes. */
+	readonly kind: string;
+}
+
 /** Settings of one node. Sheets with the same `component` and `kind` are compared. */
 export interface Sheet {
 	readonly node: string;
@@ -79,6 +87,8 @@ export interface Baseline {
 	isComplete(key: string, value: string): boolean;
 	/** Many sound nodes differ from it, so a difference needs a further sign. */
 	readonly isLoose?: true;
+	/** It has the defaults of the program, and not what kubeadm writes. */
+	readonly isDefault?: true;
 }
 
 export interface Change {

@@ -34,6 +34,12 @@ export function toErrorItem(
 	};
 }
 
+/** One item for the same error on several nodes, with the line and the count of the first. */
+export function toAnomalyItems(alike: readonly LoggedError[], now: number): LeadItem[] {
+	const nodes = [...new Set(alike.flatMap(({ node }) => node ?? []))];
+	return alike.slice(0, 1).map(first => ({ ...toErrorItem({ ...first, node: namesOf(nodes) }, now), nodes }));
+}
+
 /** `since` is the time of the first symptom. */
 export function toChangeItem(change: ChangeGroup, since: number | undefined, now: number): LeadItem {
 	const { nodes, at } = change;
@@ -62,7 +68,7 @@ export function toDifferenceItem(first: Difference, others: readonly Difference[
 		setting: key,
 		...(value !== undefined && { value }),
 		...(usual !== undefined && { expected: usual }),
-		peers: peers.map(({ node }) => node),
+		...(!first.isDefault && { peers: peers.map(({ node }) => node) }),
 		// A digest is about another file than the one that names it.
 		...(location && peerFile !== undefined && !key.startsWith('/') && { peerFile }),
 	};
@@ -81,7 +87,10 @@ function describeFile({ key, own, peers }: Difference, where: string): string {
 		: t('{0} is missing on {1}, but exists on {2}.', key, where, others);
 }
 
-function describeSetting({ sheet: { component }, key, own, expected, peers }: Difference, where: string): string {
+function describeSetting(
+	{ sheet: { component }, key, own, expected, peers, isDefault }: Difference,
+	where: string,
+): string {
 	const who = component === '' ? where : t('{0} on {1}', component, where);
 	const others = namesOf(peers.map(({ node }) => node));
 	const [value, usual] = [own, expected].map(showValue).map(each => (each === '' ? '""' : each));
@@ -93,6 +102,9 @@ function describeSetting({ sheet: { component }, key, own, expected, peers }: Di
 		: value === undefined
 			? t('{0}: {1} is set', who, key)
 			: t('{0}: {1} is {2}', who, key, value);
+	if (isDefault) {
+		return t('{0}, which is not the default.', here);
+	}
 	if (peers.length === 0) {
 		return usual === undefined
 			? t('{0}, but kubeadm does not set it.', here)

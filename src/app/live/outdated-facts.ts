@@ -9,6 +9,7 @@ const ofEtcd: readonly FactName[] = ['statusesLater', 'alarms', 'serializableRea
 /** They end with the process of the API server, or with its connection to etcd. */
 const ofApiServer: readonly FactName[] = [
 	...(['apiServerMetrics', 'apiServerMetricsLater', 'cacheSample', 'storageReads', 'throttledRequests'] as const),
+	'systemLogs',
 ];
 /** In a context, they are read through the API server. */
 const behindApiServer: readonly FactName[] = [...ofEtcd, 'statuses', 'memberLists', 'metrics', 'hashes'];

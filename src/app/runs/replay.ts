@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
+import type { Collected } from '../../engine/collect.ts';
 import type { ComponentSpec, Facts, Handshake } from '../../model/facts.ts';
 import { parseRecording } from '../../report/recording.ts';
 import { t } from '../../base/localize.ts';
@@ -19,11 +20,17 @@ type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles'
 export function replay(source: string, options: Judging, manifests: readonly ComponentSpec[] = []): ReadRun {
 	const { facts, gaps, connection, takenAt } = parseRecording(source);
 	const known = connection.skipVerify ? withUnverifiedHandshakes(facts) : facts;
-	const collected = { facts: { ...known, ...(manifests.length > 0 && { manifests }) }, gaps };
+	const collected = { facts: { ...readDenial(gaps), ...known, ...(manifests.length > 0 && { manifests }) }, gaps };
 	return {
 		...judgeRun(collected, connection, options, takenAt),
 		skipVerify: connection.skipVerify,
 	};
+}
+
+/** Earlier releases kept a denial only as the reason for a gap. */
+function readDenial(gaps: Collected['gaps']): Partial<Facts> {
+	const isDenied = [gaps.nodes, gaps.pods, gaps.namespaces].every(gap => gap?.startsWith('Requires permission'));
+	return isDenied ? { listAccess: { isDenied: true } } : {};
 }
 
 /** Earlier releases noted only for the whole run that it skipped TLS verification. */

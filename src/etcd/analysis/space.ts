@@ -3,6 +3,7 @@ import { ofCluster } from './cluster.ts';
 import type { Facts, From, Status } from '../../model/facts.ts';
 import { quotaOf } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
+import { newestOf, sampleValue } from './counters.ts';
 
 export interface Space {
 	readonly from: From;
@@ -21,14 +22,29 @@ export function fitsAfterDefragmentation(inUseBytes: number, quotaBytes = 0): bo
 	return inUseBytes > 0 && inUseBytes < Math.max(0.5 * quotaBytes, 0.8 * quotaBytes - reserveBytes);
 }
 
+/** etcd rejects the write that would exceed the quota, so a full database is slightly smaller than the quota. */
+const fullShare = 0.9;
+
 /** Database size and quota of each member that reports both. */
 export function sizesOf({ statuses, metrics }: Pick<Facts, 'statuses' | 'metrics'>): Space[] {
 	return answersOf<Status>(ofCluster(statuses, statuses)).flatMap(reply => {
 		const quotaBytes = quotaOf(reply, metrics);
 		const { dbSizeBytes: sizeBytes, dbSizeInUseBytes: inUseBytes } = reply.answer;
-		// etcd rejects the write that would exceed the quota, so a full database is slightly smaller than the quota.
 		return quotaBytes === undefined || quotaBytes <= 0
 			? []
-			: [{ from: reply, sizeBytes, inUseBytes, quotaBytes, isFull: sizeBytes > 0.9 * quotaBytes }];
+			: [{ from: reply, sizeBytes, inUseBytes, quotaBytes, isFull: sizeBytes > fullShare * quotaBytes }];
+	});
+}
+
+/** The same from the metrics alone, for an access without the client port. */
+export function sizesInMetrics(metrics: Facts['metrics']): Space[] {
+	return answersOf(metrics).flatMap(from => {
+		const read = (name: string): number => sampleValue(newestOf(from), name) ?? 0;
+		const quotaBytes = read('etcd_server_quota_backend_bytes');
+		const sizeBytes = read('etcd_mvcc_db_total_size_in_bytes');
+		const inUseBytes = read('etcd_mvcc_db_total_size_in_use_in_bytes');
+		return quotaBytes > 0
+			? [{ from, sizeBytes, inUseBytes, quotaBytes, isFull: sizeBytes > fullShare * quotaBytes }]
+			: [];
 	});
 }

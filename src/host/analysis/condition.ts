@@ -74,7 +74,11 @@ function isStarting(component: HostComponent, state: HostState): boolean {
 		return false;
 	}
 	if (component.supervisor === 'service') {
-		const isLoop = (component.unit?.restarts ?? 0) > 2;
+		const { restarts = 0, active } = component.unit ?? {};
+		// systemd ends a start after 90 s, so the age of the process never shows how long it has tried.
+		const hasTimedOut =
+			active === 'activating' && component.log?.lines.some(line => /start operation timed out/i.test(line));
+		const isLoop = restarts > (hasTimedOut ? 0 : 2);
 		// After a boot, a unit waits for the network.
 		const isQueued =
 			isRecent(state.bootedAt) && component.unit?.enabled === 'enabled' && component.unit.active !== 'failed';

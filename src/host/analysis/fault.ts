@@ -36,7 +36,7 @@ export interface Fault {
 	readonly steps?: readonly Step[] | undefined;
 }
 
-type ClusterFact = 'statuses' | 'memberLists' | 'namespaces' | 'nodes';
+type ClusterFact = 'statuses' | 'memberLists' | 'namespaces' | 'nodes' | 'pods';
 
 interface HostRule<P extends string> extends Omit<Check<'hosts', P>, 'uses' | 'needs' | 'run' | 'params' | 'helps'> {
 	readonly params?: Check<'hosts', P>['params'];

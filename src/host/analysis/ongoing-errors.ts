@@ -1,3 +1,4 @@
+import { readDenial } from '../../logs/denial.ts';
 import { digestOwnLog, explainError, type LogReason } from '../../logs/explain.ts';
 import { isNoise } from '../../logs/noise.ts';
 import { findRecurringErrors, type RecurringError } from '../../logs/recurring-errors.ts';
@@ -19,7 +20,7 @@ export interface OngoingError extends RecurringError {
 }
 
 /** Quorum default: an API server denies requests until it has read the roles, and its clients log that for a while. */
-const rolesMs = 40_000;
+export const rolesMs = 40_000;
 /** A start or an election is over after this time. Quorum default. */
 const lastingMs = 30_000;
 
@@ -52,7 +53,7 @@ export function weighErrors(
 		.filter(
 			error =>
 				!error.isFatal &&
-				(isDenied(error, component) || isOwn(error) || isRefusedDuty(error) || findDeniedController(error, component)),
+				(isDenied(error, component) || isOwn(error) || isRefusedDuty(error) || readDenial(error.line, component)),
 		)
 		.map(error => ({ ...error, weight: weigh(error, component, collection.now) }))
 		.sort((a, b) => ranks[a.weight] - ranks[b.weight]);
@@ -70,17 +71,6 @@ function isRefusedDuty({ layer, line }: RecurringError): boolean {
 	return layer === 'admission' && isAboutDuty(line);
 }
 
-/** Its service account. The API server gives each built-in controller a role for all its work on the built-in kinds. */
-export function findDeniedController({ line }: RecurringError, component: string): string | undefined {
-	// A webhook can quote the denial of its own account.
-	if (component !== 'kube-controller-manager' || line.includes('webhook')) {
-		return undefined;
-	}
-	return /kube-system:([\w-]{1,60}-controller)\\?" cannot \w+ resource \S+ in API group \\?"(?:apps|batch|discovery\.k8s\.io)?\\?"/.exec(
-		line,
-	)?.[1];
-}
-
 function weigh(error: RecurringError, component: string, now: number): ErrorWeight {
 	const { reason, first = now, last = now } = error;
 	const isClient = component !== 'kube-apiserver' && component !== 'etcd';
@@ -88,7 +78,7 @@ function weigh(error: RecurringError, component: string, now: number): ErrorWeig
 		return now - last <= presentMs ? 'access' : 'other';
 	}
 	const isKnown = reason !== undefined && !reason.isSymptom && (!reason.isInferred || reason.layer === 'host');
-	if (findDeniedController(error, component) && last - first >= lastingMs) {
+	if (readDenial(error.line, component) && last - first >= lastingMs) {
 		return 'lasting';
 	}
 	if (!isOwn(error) || last - first < lastingMs) {

@@ -16,7 +16,7 @@ import { enabling, findFormerData, readLog, run, starting, unitOf } from '../ana
 import { conditionInWords } from '../checks/component-down.ts';
 import { explainEmptyServer } from './explain-empty-server.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
-import { explainLaunch } from './explain-launch.ts';
+import { explainLaunch, explainMissingSettings } from './explain-launch.ts';
 import { fromLog, quoteError } from './explain-log.ts';
 import { reasonOfKubelet } from './explain-pod-start.ts';
 import { explainByWarning, explainProbe } from './explain-probe.ts';
@@ -37,6 +37,7 @@ export function explainComponent(
 	const reason =
 		explainEmptyServer(one, machine) ??
 		suspended(one, machine) ??
+		explainMissingSettings(one, machine) ??
 		explainProbe(one, machine, isStarting) ??
 		(isPassing ? undefined : notRestarted(one, machine, lint, log.reasons[0])) ??
 		explainStart(one, machine, log, lint?.errors ?? []) ??
@@ -77,7 +78,7 @@ function explainStart(
 	const isSilent = presentLines(one, state).every(line => line.includes('rejected connection'));
 	// A running program also logs errors that it overcomes.
 	const isStuck = !one.process || log.ending !== undefined || isSilent;
-	const reasons = logged && (!isStarting || isStuck || logged.layer === 'setup') ? [logged] : [];
+	const reasons = logged && (!isStarting || isStuck || outlastsWaiting(logged)) ? [logged] : [];
 	const errors = findErrorsOf(one, machine, lint);
 	const failure = findStartFailure({ reasons, errors, isStarting });
 	if (failure?.kind === 'file') {
@@ -90,6 +91,11 @@ function explainStart(
 	return (
 		reason && ((reason.id === 'etcd-data-lost' && emptyFolder(reason, one, machine)) || fromLog(reason, one, machine))
 	);
+}
+
+/** No start overcomes a mistake in its setup, or the data of another cluster. */
+function outlastsWaiting({ layer, line }: LogReason): boolean {
+	return layer === 'setup' || line.includes('cluster ID mismatch');
 }
 
 /** Whether a run ended for another reason than that what it needs was not there yet. */

@@ -3,7 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { HostComponent } from '../../model/shapes/host-component-shape.ts';
 import { findFailedLaunch } from '../analysis/failed-launch.ts';
 import { locateOn } from '../analysis/locate.ts';
-import { placeIn, type Machine } from '../analysis/machine.ts';
+import { isRead, placeIn, type Machine } from '../analysis/machine.ts';
 import { byHand, reloadUnits, startAgain, unitOf } from '../analysis/steps.ts';
 import { quoteError } from './explain-log.ts';
 import { componentFails, type Reason } from './explanation.ts';
@@ -46,5 +46,28 @@ export function explainLaunch(one: HostComponent, machine: Machine): Reason | un
 		location,
 		// A line in the unit gets this step anyway.
 		steps: [show, ...(location ? [] : [reloadUnits(machine)]), ...startAgain(one, machine)],
+	};
+}
+
+/** Without any setting, etcd makes a new cluster in `default.etcd`. A fix of the error that it logs would let it do that. */
+export function explainMissingSettings(one: HostComponent, machine: Machine): Reason | undefined {
+	const { component, unit, flags, process, log } = one;
+	const isBare =
+		component === 'etcd' && unit !== undefined && Object.keys({ ...flags, ...process?.flags }).length === 0;
+	const place = placeIn(one, machine.state, 'EnvironmentFile=', 'ExecStart=');
+	if (!isBare || !place || !isRead(machine.state, 'files') || !log?.lines.some(line => line.includes('default.etcd'))) {
+		return undefined;
+	}
+	const text = t(
+		'Give the unit its settings back, with the former data directory. Do not let etcd start without them: it would form a new, empty cluster.',
+	);
+	return {
+		...componentFails(),
+		title: t('Unit gives its program no settings'),
+		layer: 'setup',
+		because: t('its unit gives it no settings: no flags, no --config-file, and no variables from an EnvironmentFile'),
+		evidence: [t('Its log names default.etcd, the data directory of an etcd without settings.')],
+		location: locateOn(machine, place),
+		steps: [byHand(machine, text, ['systemctl', 'cat', unitOf(one)]), ...startAgain(one, machine)],
 	};
 }

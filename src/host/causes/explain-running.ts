@@ -1,6 +1,7 @@
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
+import { describeDenial, readDenial, restoreRole } from '../../logs/denial.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { findMatchingWarning } from '../../logs/start-failure.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
@@ -65,7 +66,8 @@ function explainError(errors: readonly OngoingError[], one: HostComponent, machi
 		: quoteOngoing(error, one, machine);
 	// It works, so nothing is restarted for it.
 	const steps = found.steps.filter(({ kind }) => kind === 'manual');
-	return { ...found, ...errorRecurs(), steps, stillWorks: true };
+	const urgentIf = known?.isOfClient ? t('this client matters') : undefined;
+	return { ...found, ...errorRecurs(), steps, stillWorks: true, urgentIf };
 }
 
 function explainIdle(
@@ -150,6 +152,7 @@ function explainAccess(reason: LogReason, one: HostComponent, machine: Machine):
 		return found;
 	}
 	const lacksRbac = reason.id === 'api-server/forbidden' ? withoutRbac(machine) : undefined;
+	const denial = readDenial(reason.line, one.component);
 	// A fault in the state of the component itself is not one of its access.
 	const variant = reason.layer !== layerOf(one) && accessFails();
 	return {
@@ -157,6 +160,7 @@ function explainAccess(reason: LogReason, one: HostComponent, machine: Machine):
 		...variant,
 		layer: 'api-server',
 		...(one.component === 'kubelet' && { explains: ofMissingNode }),
+		...(denial && { key: denial.role, because: describeDenial(denial), steps: [restoreRole(denial)] }),
 		...lacksRbac,
 	};
 }

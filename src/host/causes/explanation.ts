@@ -84,6 +84,8 @@ export interface HostExplanation {
 	readonly isQuote?: boolean | undefined;
 	/** Nothing shows that the component fails at its main work. */
 	readonly stillWorks?: boolean | undefined;
+	/** See `FoundCause`. */
+	readonly urgentIf?: string | undefined;
 	/** The member of etcd on this host must be replaced. */
 	readonly needsReplacement?: boolean | undefined;
 	/** What can make that unnecessary. Default: the checks among `steps`. */

@@ -42,8 +42,10 @@ export function nameHost<S extends Step>(step: S): S {
 
 /** The report shows one line as the place of a cause. */
 export function listOtherPlaces([first, ...others]: readonly HostExplanation[]): string[] {
-	const places = others.flatMap(({ location }) =>
-		location && location.file !== first?.location?.file ? [`${location.file}:${location.line}`] : [],
+	const places = others.flatMap(({ location, machine }) =>
+		location && machine !== first?.machine && location.file !== first?.location?.file
+			? [`${location.file}:${location.line}`]
+			: [],
 	);
 	return places.length > 0 ? [t('On the other hosts, see {0}.', [...new Set(places)].join(', '))] : [];
 }

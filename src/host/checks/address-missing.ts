@@ -41,6 +41,10 @@ export default hostCheck({
 				evidence: [listAddresses(state)],
 				place: first && placeOfFlag(first.component, state, first.flag),
 				breaks: alike.map(({ component }) => component),
+				// A running member keeps its socket at the lost address, and passes a probe at the loopback address.
+				disables: alike
+					.filter(({ flag }) => flag === 'listen-peer-urls' && state.listeners.some(each => each.address === address))
+					.map(({ component }) => component),
 				steps: [byHand(machine, text, ['ip', 'address'])],
 			};
 		}

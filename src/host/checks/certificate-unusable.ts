@@ -14,6 +14,7 @@ import {
 } from '../analysis/certificates.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { componentIn, isRead, placeIn, type Machine } from '../analysis/machine.ts';
+import { findOngoingErrors } from '../analysis/ongoing-errors.ts';
 import { byHand, run } from '../analysis/steps.ts';
 
 /** After a copy from another node or a manual renewal, a certificate can belong to another key or another CA. */
@@ -42,7 +43,11 @@ export default hostCheck({
 			if (one.pair === 'differs' && !one.isAuthority) {
 				const because = t('the key of {0} does not match the certificate', shortName(one));
 				yield faultOf(one, because, replace(one, authority, machine));
-			} else if (!one.certificate && one.pair !== 'unknown' && one.path.endsWith('.crt')) {
+			} else if (
+				!one.certificate &&
+				(one.pair !== 'unknown' || isUnreadable(one, state)) &&
+				one.path.endsWith('.crt')
+			) {
 				yield faultOf(one, t('{0} contains no certificate', shortName(one)), replace(one, undefined, machine));
 			}
 		}
@@ -61,8 +66,8 @@ export default hostCheck({
 			const fault = faultOf(serving, t('{0} contains no certificate', serving.path), [byHand(machine, text)]);
 			yield { ...fault, breaks: [kubelet] };
 		}
-		for (const { one, authority, verifier } of isRead(state, 'certificates') ? trustsOf(state) : []) {
-			if (one?.certificate && authority?.certificate && !isSignedBy(one, authority, state)) {
+		for (const { one, authority, verifier, isRefused } of isRead(state, 'certificates') ? trustsOf(state) : []) {
+			if (one?.certificate && authority?.certificate && !isSignedBy(one, authority, state, isRefused)) {
 				const because = t(
 					'{0} is not signed by {1}, the CA that {2} trusts',
 					shortName(one),
@@ -70,16 +75,18 @@ export default hostCheck({
 					verifier,
 				);
 				const fault = faultOf(one, because, replace(one, authority, machine));
+				const distrusting = isRefused && verifier !== 'etcd' ? listDistrusting(state) : [];
 				const isOfClient = /\.(?:conf|pem)$/.test(one.path);
 				yield {
 					...fault,
+					...describeForeignAuthority(authority, machine),
 					evidence: [t('Its issuer is "{0}".', one.certificate.issuer)],
 					breaks: [
 						...(fault.breaks ?? []),
 						...state.components.filter(each => each.component === verifier && each.component !== 'etcd' && !isOfClient),
 					],
 					// They run on without access.
-					disables: isOfClient ? fault.breaks : undefined,
+					disables: isOfClient ? fault.breaks : distrusting,
 					effect: isOfClient ? t('Requests on {0} fail', name) : undefined,
 				};
 			}
@@ -87,21 +94,55 @@ export default hostCheck({
 	},
 });
 
+/** Whether a program that uses the file finds no certificate either. An empty file has its own check. */
+function isUnreadable(one: HostCertificate, state: HostState): boolean {
+	return usersOf(one, state).some(
+		({ paths, log }) =>
+			paths.some(({ path, found }) => path === one.path && found === 'file') &&
+			[...(log?.previous ?? []), ...(log?.lines ?? [])].some(line => line.includes('PEM data in certificate input')),
+	);
+}
+
+/** A CA that has signed no certificate of its host is one fault, however many that concerns. */
+function describeForeignAuthority(authority: HostCertificate, machine: Machine): Partial<Fault> {
+	const { certificates } = machine.state;
+	if (certificates.some(({ isAuthority, signedBy }) => !isAuthority && signedBy.includes(authority.path))) {
+		return {};
+	}
+	const text = t(
+		'Compare {0} with that of another node or of a backup, and restore it if it differs. Otherwise, issue the certificates again from it. Do not create a new CA.',
+		authority.path,
+	);
+	return {
+		because: t('the CA {0} has signed none of the certificates of its host', authority.path),
+		steps: [byHand(machine, text)],
+	};
+}
+
 interface Trust {
 	readonly one: HostCertificate | undefined;
 	readonly authority: HostCertificate | undefined;
 	readonly verifier: string;
+	/** A test or a log shows that the verification fails. */
+	readonly isRefused?: boolean;
 }
 
 /** Who verifies which certificate, as far as both are on this host. */
 function trustsOf(state: HostState): Trust[] {
 	const [etcd, server] = [componentIn(state, 'etcd'), componentIn(state, 'kube-apiserver')];
 	const at = (component: HostComponent | undefined, flag: string) => certificateAt(state, pathOf(component, flag));
+	const peers = (state.connections ?? []).filter(({ service }) => service === 'etcd-peer');
 	const clients = [adminKubeconfig(state), ...state.components.map(each => kubeconfigOf(each, state))];
 	return [
 		{ one: at(server, 'etcd-certfile'), authority: at(etcd, 'trusted-ca-file'), verifier: 'etcd' },
 		{ one: at(etcd, 'cert-file'), authority: at(server, 'etcd-cafile'), verifier: 'kube-apiserver' },
-		{ one: at(etcd, 'peer-cert-file'), authority: at(etcd, 'peer-trusted-ca-file'), verifier: 'etcd' },
+		{
+			one: at(etcd, 'peer-cert-file'),
+			authority: at(etcd, 'peer-trusted-ca-file'),
+			verifier: 'etcd',
+			isRefused: peers.length > 0 && peers.every(({ outcome }) => outcome === 'untrusted'),
+		},
+		...findDistrustedServer(state, at(server, 'tls-cert-file'), at(server, 'client-ca-file')),
 		...clients.map(client => ({
 			one: certificateAt(state, client?.clientCertificate),
 			authority: at(server, 'client-ca-file'),
@@ -110,13 +151,30 @@ function trustsOf(state: HostState): Trust[] {
 	];
 }
 
+/** An API server can have other certificates for some names, so its own counts only if a client on this host refuses it. */
+function findDistrustedServer(
+	state: HostState,
+	one: HostCertificate | undefined,
+	authority: HostCertificate | undefined,
+): Trust[] {
+	// With another CA than that of the cluster, its kubeconfig is at fault.
+	const client = listDistrusting(state).find(each => kubeconfigOf(each, state)?.trusts.includes(authority?.path ?? ''));
+	return client ? [{ one, authority, verifier: client.component, isRefused: true }] : [];
+}
+
+function listDistrusting(state: HostState): HostComponent[] {
+	return state.components.filter(each =>
+		findOngoingErrors(each, state).some(({ reason }) => reason?.id === 'api-server/unknown-authority'),
+	);
+}
+
 /** A certificate that no CA on the host has signed may come from an intermediate CA, unless it names that one as its issuer. */
-function isSignedBy(one: HostCertificate, authority: HostCertificate, state: HostState): boolean {
+function isSignedBy(one: HostCertificate, authority: HostCertificate, state: HostState, isRefused = false): boolean {
 	const chain = new Set(one.signedBy);
 	for (const path of chain) {
 		certificateAt(state, path)?.signedBy.forEach(each => chain.add(each));
 	}
-	const isUnknown = chain.size === 0 && one.certificate?.issuer !== authority.certificate?.subject;
+	const isUnknown = !isRefused && chain.size === 0 && one.certificate?.issuer !== authority.certificate?.subject;
 	return isUnknown || chain.has(authority.path);
 }
 

@@ -1,8 +1,9 @@
-import { hostOf } from '../../base/hosts.ts';
+import { hostOf, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
 import { findConnectionFaults, listConnections, type ConnectionFault } from '../../model/connections/faults.ts';
 import type { HostConnection, HostKubeconfig, HostState, Listener } from '../../model/host.ts';
+import { adminKubeconfig } from '../analysis/certificates.ts';
 import { conditionOf, isOwnAddress } from '../analysis/condition.ts';
 import type { Fault } from '../analysis/fault.ts';
 import { componentIn, isRead, podsOf, type Machine } from '../analysis/machine.ts';
@@ -61,6 +62,16 @@ export function findEndpointFault(
 			steps: [byHand(machine, text)],
 		};
 	}
+	const usual = findWorkingPort(server, all);
+	if (usual !== undefined) {
+		return {
+			message,
+			because: t('the server in {0} is {1}, but the other kubeconfigs use {2}', path, server, usual),
+			steps: [
+				byHand(machine, t('Unless a load balancer belongs at that port, set the server in {0} to {1}.', path, usual)),
+			],
+		};
+	}
 	const text =
 		withServer.length > 0
 			? t('Check the address, the load balancer or virtual IP behind it, and the firewall.')
@@ -71,6 +82,15 @@ export function findEndpointFault(
 		evidence: working.map(each => t('The API server on {0} works.', each.name)),
 		steps: [manual(text)],
 	};
+}
+
+/** The same host at a port that responds, if no administrator uses this URL. */
+function findWorkingPort(server: string, all: readonly Machine[]): string | undefined {
+	const admins = all.flatMap(({ state }) => adminKubeconfig(state) ?? []);
+	const working = admins.filter(({ health }) => health?.outcome === 'ok' || health?.outcome === 'denied');
+	return isLoopback(server) || admins.some(each => each.server === server)
+		? undefined
+		: working.find(each => hostOf(each.server ?? '') === hostOf(server))?.server;
 }
 
 /** `host/api-access-fails` judges certificates: it sees those that the running components use. */

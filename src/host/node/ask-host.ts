@@ -9,10 +9,10 @@ import { lookMs, type HostShell } from './shell.ts';
 const maxRounds = 12;
 
 /** Questions that can wait for another program. They are asked together and last, so their limits do not add up. */
-const slow = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|api) /;
+const slow = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|firewall|api) /;
 
 /** No plan depends on these answers. */
-const onlyForDiagnosis = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|journal|podlog|pod) /;
+const onlyForDiagnosis = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|firewall|journal|podlog|pod) /;
 
 /** A name with a line break cannot be answered in a line. */
 const unanswerable = /[\0\n\r\u2028\u2029]/;

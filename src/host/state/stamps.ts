@@ -21,6 +21,9 @@ const kernelFiles = [
 export const stampCases = String.raw`
 stamps) IFS='|'; stat -L -c '%Z %a %n' -- $p | head -n 300 | put "$q" ;;
 kernel) grep -H . ${kernelFiles.join(' ')} | put "$q" ;;
+firewall)
+	iptables-save -c | awk '/^\*/ { on = $1 == "*filter" } !on || $3 !~ /^(INPUT|OUTPUT)$/ || over[$3] { next }
+		/ -j (DROP|REJECT)/ { if ($1 != "[0:0]") print; next } !/ -j KUBE-/ || / -j KUBE-ROUTER/ { over[$3] = 1 }' | head -n 50 | put "$q" ;;
 digests | keys)
 	has sha256sum || exit 0
 	digest() { { echo "$salt"; cat; } | sha256sum | cut -c 1-12; }
@@ -66,6 +69,9 @@ const systemFiles = [
 /** The same, with content that is usually equal on all nodes. */
 const equalSystemFiles = ['/etc/resolv.conf', '/etc/containerd/certs.d/*/hosts.toml', '/etc/containerd/conf.d/*.toml'];
 
+/** A rule without a condition other than a port. */
+const plainRule = /(?<=^\S{1,50} -A )\w+ -p tcp -m tcp --dport \d+ -j (?:DROP|REJECT --reject-with [\w-]+)$/;
+
 /** Flags whose files have keys that all control plane nodes share. */
 const sharedKeyFlag =
 	/^(?:service-account-(?:signing-|private-)?key-file|encryption-provider-config|(?:requestheader-)?client-ca-file|(?:peer-)?trusted-ca-file)$/;
@@ -81,7 +87,7 @@ export function readStamps(
 	facts: HostFacts,
 	{ components, files, manifestFolder }: Pick<HostState, 'components' | 'files' | 'manifestFolder'>,
 	salt: string,
-): Pick<HostState, 'stamps' | 'kernel'> {
+): Pick<HostState, 'stamps' | 'kernel' | 'blockingRules'> {
 	const named = components.flatMap(({ paths }: HostComponent) => paths).filter(({ found }) => found.endsWith('file'));
 	const pick = (test: (flag: string) => boolean): string[] =>
 		named.flatMap(({ namedBy, path }) => (path !== undefined && test(namedBy) ? [path] : []));
@@ -110,5 +116,13 @@ export function readStamps(
 		const [, path, value] = /^(\/[\w/-]+):([\w.+~\t -]{1,80})$/.exec(line) ?? [];
 		return path === undefined || value === undefined ? [] : [[path, value.replaceAll('\t', ' ')] as const];
 	});
-	return { ...(stamps.length > 0 && { stamps }), ...(kernel.length > 0 && { kernel: Object.fromEntries(kernel) }) };
+	const isServer = components.some(({ component }) => component === 'kube-apiserver');
+	const blockingRules = linesOf(isServer ? facts.ask('firewall', 'host') : undefined).flatMap(
+		line => plainRule.exec(line)?.[0] ?? [],
+	);
+	return {
+		...(blockingRules.length > 0 && { blockingRules }),
+		...(stamps.length > 0 && { stamps }),
+		...(kernel.length > 0 && { kernel: Object.fromEntries(kernel) }),
+	};
 }

@@ -56,3 +56,8 @@ export function findLastReport(lists: Lists, node: string): number {
 	const lease = findNodeLease(lists, node);
 	return findLastRenewal(lease ? [lease] : []);
 }
+
+/** With these alarms, etcd rejects all writes. */
+export function explainsAlarm({ findings }: { readonly findings: readonly Finding[] }): boolean {
+	return findings.some(({ check }) => check === 'etcd/alarm-nospace' || check === 'etcd/alarm-corrupt');
+}

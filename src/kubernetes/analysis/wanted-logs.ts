@@ -151,9 +151,12 @@ export function findExtensionNamespaces(
 	return new Set(servers.flatMap(each => textOf(each, 'service', 'namespace') ?? []));
 }
 
+/** The kubelet sends this in place of the log of a container that it has removed. */
+const lostLog = 'unable to retrieve container logs for ';
+
 /** What becomes a fact of the last lines of a log. */
 export function keepLog({ tailLines: _tailLines, isForeign, ...log }: Wanted, written: readonly string[]): PodLog {
 	const clean = lineCleaner();
-	const lines = written.filter(line => line !== '').map(line => wholeMessage(clean(line)));
+	const lines = written.filter(line => line !== '' && !line.startsWith(lostLog)).map(line => wholeMessage(clean(line)));
 	return { ...log, lines: isForeign ? findErrorLine(lines, log.container) : lines };
 }

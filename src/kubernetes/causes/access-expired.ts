@@ -15,6 +15,7 @@ import { renewKubeconfig } from '../../procedures/renew-certificates.ts';
 export default manualCause({
 	id: 'kubernetes/access-expired',
 	title: 'Certificate for the API server has expired',
+	isProved: true,
 	needs: ['kubernetesCertificates', 'now'],
 	uses: ['apiServerVersion', 'hosts', 'etcdAccess'],
 	explains: [

@@ -1,10 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
-import type { Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
-import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
-import { findDeniedController, findOngoingErrors } from '../../host/analysis/ongoing-errors.ts';
-import { withoutFields } from '../../logs/logged-errors.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import type { Finding } from '../../model/finding.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
@@ -14,20 +9,18 @@ import { deploymentsWithoutPods, isUnobserved } from '../analysis/workloads/sile
 import { retryCreation } from '../steps/object-steps.ts';
 import { covers } from '../../model/kubernetes.ts';
 
-/** The controller manager runs, but Deployments get no pods, or its log shows that a controller has lost its permissions. */
+/** The controller manager runs, but Deployments get no pods. */
 export default cause({
 	id: 'kubernetes/controller-idle',
 	title: 'Controller does not do its work',
 	needs: ['now'],
-	uses: [...dependencyFacts, 'clusterRoleBindings', 'hosts'],
+	uses: [...dependencyFacts, 'clusterRoleBindings'],
 	acceptsPartial: true,
-	explains: [...dependentChecks, 'host/error-recurs'],
+	explains: [...dependentChecks, 'host/error-recurs', 'kubernetes/api-access-fails'],
 	isFallback: true,
 	*find(facts, findings) {
 		const idle = deploymentsWithoutPods(facts, facts.now);
-		const denied = explainDenial(machinesOf(facts.hosts ?? []), findings);
 		if (idle.length === 0) {
-			yield* denied ? [denied] : [];
 			return;
 		}
 		const { findings: explains, links } = dependentsOf(facts, findings, idle);
@@ -57,7 +50,6 @@ export default cause({
 				controller,
 			),
 		);
-		const ownDenial = denied?.account === account ? denied : undefined;
 		const anchor = flagAnchor('kube-controller-manager', 'controllers');
 		const sign = explains.find(({ check }) => check === 'kubernetes/pods-not-created');
 		yield {
@@ -69,38 +61,14 @@ export default cause({
 			action: isUnbound ? [bind, ...retryCreation(idle.map(namedOf), facts.now)] : [inspect],
 			impact: 'workloads',
 			layer: 'controllers',
-			...(!isUnbound && (ownDenial ? { because: ownDenial.because, action: ownDenial.action } : { anchor })),
-			explains: [...explains, ...(ownDenial?.explains ?? [])],
+			isFallback: !isUnbound,
+			isProved: isUnbound,
+			...(!isUnbound && { anchor }),
+			explains: [...explains, ...(isUnbound ? findings.filter(isOfManager) : [])],
 		};
 	},
 });
 
-function explainDenial(
-	machines: readonly Machine[],
-	findings: readonly Finding[],
-): (Proposed & { readonly account: string }) | undefined {
-	const component = 'kube-controller-manager';
-	const [error] = machines.flatMap(({ state }) => {
-		const manager = componentIn(state, component);
-		const errors = manager ? findOngoingErrors(manager, state) : [];
-		return errors.filter(each => each.weight === 'lasting' && findDeniedController(each, component));
-	});
-	const account = error && findDeniedController(error, component);
-	if (!error || account === undefined) {
-		return undefined;
-	}
-	const role = `system:controller:${account}`;
-	const restore = t(
-		'Compare its ClusterRole and ClusterRoleBinding with those of another cluster, and restore them. An API server also does that when it starts.',
-	);
-	return {
-		account,
-		effect: t('{0} cannot do its work', account),
-		because: t('the controller lacks permissions of the role {0}', role),
-		evidence: [wholeMessage(withoutFields(error.line))],
-		action: [manual(restore, { calls: [kubectl('get', 'clusterrole,clusterrolebinding', role, '--output=yaml')] })],
-		impact: 'workloads',
-		layer: 'controllers',
-		explains: findings.filter(({ check, data }) => check === 'host/error-recurs' && data?.['component'] === component),
-	};
+function isOfManager({ data }: Finding): boolean {
+	return data?.['component'] === 'kube-controller-manager';
 }

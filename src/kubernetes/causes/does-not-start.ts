@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
-import type { Candidate, Proposed, Variant } from '../../engine/candidate.ts';
+import type { Proposed, Variant } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
 import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
@@ -19,7 +19,7 @@ import type { FileError } from '../../model/derived-facts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { findStoppedComponents, type StoppedComponent } from '../analysis/stopped-components.ts';
-import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
+import { aboutNode, explainsAlarm, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { findIdlePods, quoteEnd } from '../analysis/workloads/idle-pods.ts';
 import { proposeForPods, type PodFailure } from '../steps/control-plane-pods.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
@@ -126,10 +126,6 @@ function explainMember(
 		// Each member logs an alarm, and no kubelet can renew its lease meanwhile.
 		...(reason.target === 'etcd' && { followsFrom: explainsAlarm }),
 	};
-}
-
-function explainsAlarm({ findings }: Candidate): boolean {
-	return findings.some(({ check }) => check === 'etcd/alarm-nospace' || check === 'etcd/alarm-corrupt');
 }
 
 function impactOf({ member }: StoppedComponent, facts: EtcdFacts): Impact {

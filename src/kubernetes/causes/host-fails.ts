@@ -1,4 +1,4 @@
-import { hostOf } from '../../base/hosts.ts';
+import { hostOf, isLoopback } from '../../base/hosts.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
@@ -17,9 +17,16 @@ import { componentIn, isEmptyServer, machinesOf, type Machine } from '../../host
 import { leaseHolders } from '../../host/analysis/runs.ts';
 import { withoutEmptyStart } from '../../host/causes/explain-empty-server.ts';
 import { explainHost, faultsOf, isOfMachine } from '../../host/causes/explain-host.ts';
-import { dataMissing, hostVariants, type HostExplanation } from '../../host/causes/explanation.ts';
+import {
+	dataMissing,
+	hostVariants,
+	processSuspended,
+	serviceStopped,
+	type HostExplanation,
+} from '../../host/causes/explanation.ts';
 import { joinSteps, listOtherPlaces, listSameFlags } from '../../host/causes/join-steps.ts';
 import { findUncertifiedNodes } from '../../host/connections/closed.ts';
+import { discardsData } from '../../procedures/intent.ts';
 import { guardEmptyServers, lacksServers, listRunningServers } from '../analysis/etcd/servers-without-quorum.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { viewFromCluster } from '../analysis/workloads/cluster-view.ts';
@@ -184,11 +191,18 @@ function propose(
 		...describeFault([explanation], all, facts),
 		isFallback: isSymptom || stillWorks,
 		isObserved: !stillWorks,
-		isProved: id === dataMissing().id || isUnlisted(explanation.machine, facts),
+		isProved: id === dataMissing().id || isUnlisted(explanation.machine, facts) || isMeasured(explanation),
 		...(isQuote && { isQuote }),
+		...(explanation.urgentIf !== undefined && { urgentIf: explanation.urgentIf }),
 		...(offLimits && { offLimits }),
 		explains: [...new Set([...explanation.findings, ...effects])],
 	};
+}
+
+/** A file or the state of a process shows it. For a step that discards data, that is not enough. */
+function isMeasured({ id, findings, steps, needsReplacement }: HostExplanation): boolean {
+	const isSeen = findings.length > 0 || id === serviceStopped().id || id === processSuspended().id;
+	return isSeen && !needsReplacement && !steps.some(discardsData);
 }
 
 /** Members with a leader confirm what a log says about a removal. */
@@ -277,6 +291,7 @@ function followsFrom(
 	// With several hosts, a loopback address does not show which one is meant.
 	const isAtHost = (url: string): boolean =>
 		urls.includes(url) ||
+		(!isLoopback(url) && hostOf(url) === hostOf(flags['initial-advertise-peer-urls'] ?? '')) ||
 		(isOwnAddress(hostOf(url), state) && (hosts.length === 1 || !/\/\/(?:127\.|localhost)/.test(url)));
 	return (subject.kind === 'member' && isAtHost(subject.endpoint)) || names.some(name => aboutNode(finding, name));
 }

@@ -40,6 +40,7 @@ export const clusterCauses: readonly Cause[] = inOrder(all, [
 	'kubernetes/api-service-down',
 	'kubernetes/dns-down',
 	'kubernetes/controller-idle',
+	'kubernetes/component-without-access',
 	'kubernetes/application-etcd-down',
 	'kubernetes/pods-fail-alike',
 	'kubernetes/container-fails',

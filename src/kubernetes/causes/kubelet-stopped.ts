@@ -7,7 +7,14 @@ import {
 	dependentsOf,
 	workloadsInWords,
 } from '../analysis/dependents.ts';
-import { aboutNode, findLastReport, nodeOfLog, nodeSymptoms, stoppedBy } from '../analysis/node-symptoms.ts';
+import {
+	aboutNode,
+	explainsAlarm,
+	findLastReport,
+	nodeOfLog,
+	nodeSymptoms,
+	stoppedBy,
+} from '../analysis/node-symptoms.ts';
 import { runsEtcd } from '../analysis/nodes.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 import { manualCause } from '../../engine/cause.ts';
@@ -38,13 +45,12 @@ export default manualCause({
 		// A kubelet that returns logs runs, even if an API server without etcd does not accept its reports.
 		const responds = (name: string) =>
 			podLogs.some(log => log.lines.some(line => !ofFile.test(line)) && nodeOfLog(log, pods) === name);
-		const stopped = nodes.objects.filter(
-			node =>
-				(conditionOf(node, 'Ready')?.status === 'Unknown' || isLate(node.metadata.name)) &&
-				!responds(node.metadata.name),
+		const late = nodes.objects.filter(
+			node => conditionOf(node, 'Ready')?.status === 'Unknown' || isLate(node.metadata.name),
 		);
+		const stopped = late.filter(node => !responds(node.metadata.name));
 		// If most kubelets cannot report, the control plane may not accept their reports.
-		if (stopped.length > 1 && 2 * stopped.length > nodes.objects.length && !(facts.leases && acceptsWrites(facts))) {
+		if (late.length > 1 && 2 * late.length > nodes.objects.length && !(facts.leases && acceptsWrites(facts))) {
 			return;
 		}
 		const lead = t('If the kubelet does not run after that is fixed, start it.');
@@ -85,6 +91,8 @@ export default manualCause({
 				],
 				impact: workloads.length > 0 ? 'workloads' : 'redundancy',
 				isPointer: true,
+				// A lease that cannot be written says nothing about its kubelet. Marking a Node needs a write, too.
+				followsFrom: other => ready?.status !== 'Unknown' && explainsAlarm(other),
 				reliesOn: { nodes: names, silentKubelets: names },
 				span: { since: Math.min(...names.map(each => findLastReport(facts, each))) },
 				explains: [...new Set([...own, ...dependents.findings])],

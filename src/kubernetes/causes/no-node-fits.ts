@@ -14,6 +14,7 @@ import { joinSteps, maxJoined } from '../steps/object-steps.ts';
 export default cause({
 	id: 'kubernetes/no-node-fits',
 	title: 'No node accepts the pods',
+	isProved: true,
 	needs: ['pods', 'now'],
 	uses: dependencyFacts,
 	acceptsPartial: true,

@@ -8,6 +8,7 @@ import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { conditionOf, conditionsOf, isRow, textOf, type Condition, type KubeObject } from '../../model/kubernetes.ts';
 import { startMs } from '../analysis/backends.ts';
+import { explainThreshold } from '../analysis/components/eviction-threshold.ts';
 import {
 	dependencyFacts,
 	dependentChecks,
@@ -67,6 +68,7 @@ export default cause({
 					diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
 					...(disks?.steps ?? [manual(remedyOf(type))]),
 				],
+				...(type === 'MemoryPressure' && explainThreshold(facts.hosts ?? [], names)),
 				impact: stopped.length > 0 ? 'workloads' : 'load',
 				layer: 'kubelet',
 				// The host shows which of its components is down.

@@ -46,6 +46,7 @@ interface Missing extends Named {
 export default cause({
 	id: 'kubernetes/object-missing',
 	title: 'An object that pods need does not exist',
+	isProved: true,
 	needs: ['now'],
 	uses: [...dependencyFacts, ...kinds.map(({ list }) => list), 'resourceQuotas'],
 	acceptsPartial: true,

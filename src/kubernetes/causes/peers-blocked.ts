@@ -27,6 +27,7 @@ const symptoms: readonly CheckId[] = [...outageSymptoms, 'etcd/slow-peer-round-t
 export default manualCause({
 	id: 'host/peer-connections-fail',
 	title: 'Peer port is not reachable from another member',
+	isProved: true,
 	needs: ['hosts'],
 	uses: linkFacts,
 	explains: [...nodeSymptoms, 'host/peers-unreachable', 'host/component-down'],

@@ -1,10 +1,13 @@
+import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
+import { machinesOf } from '../../host/analysis/machine.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
+import type { Facts } from '../../model/facts.ts';
 import { conditionOf, covers, coversInDetail, type KubeObject } from '../../model/kubernetes.ts';
 import { isStarting, startMs } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
@@ -25,7 +28,7 @@ interface NetworkFault extends Pick<Explanation, 'because' | 'evidence' | 'actio
 	readonly broken: readonly (KubeObject | string)[];
 }
 
-type ObjectFacts = Lists & { readonly now: number };
+type ObjectFacts = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'hosts'>>;
 
 /**
  * The network plugin or kube-proxy fails, or there are no free pod addresses. The agent of a node is named first, because
@@ -35,7 +38,7 @@ export default cause({
 	id: 'kubernetes/pod-network-down',
 	title: 'Pod network does not work',
 	needs: ['pods', 'nodes', 'now'],
-	uses: [...dependencyFacts, 'podLogs'],
+	uses: [...dependencyFacts, 'podLogs', 'hosts'],
 	acceptsPartial: true,
 	explains: dependentChecks,
 	*find(facts, findings) {
@@ -89,7 +92,8 @@ function* agentFaults(facts: ObjectFacts): Generator<NetworkFault> {
 	}
 }
 
-function* pluginFaults({ nodes, now }: ObjectFacts): Generator<NetworkFault> {
+function* pluginFaults(facts: ObjectFacts): Generator<NetworkFault> {
+	const { nodes, now } = facts;
 	const without = (nodes?.objects ?? []).filter(
 		node => networkFailureOf(node) !== undefined && isOlder(now, node.metadata.creationTimestamp, 2 * startMs),
 	);
@@ -99,7 +103,10 @@ function* pluginFaults({ nodes, now }: ObjectFacts): Generator<NetworkFault> {
 		yield {
 			idle: t('New pods get no network'),
 			because: t('no network plugin works on {0}', namesOf(names)),
-			evidence: [t('{0}: {1}', first.metadata.name, wholeMessage(networkFailureOf(first) ?? ''))],
+			evidence: [
+				t('{0}: {1}', first.metadata.name, wholeMessage(networkFailureOf(first) ?? '')),
+				...describeConfiguration(facts, first.metadata.name),
+			],
 			action: [
 				manual(
 					t(
@@ -136,6 +143,7 @@ function* sandboxFaults(facts: ObjectFacts): Generator<NetworkFault> {
 					: t('the network plugin fails on {0}', namesOf(names)),
 				evidence: [
 					t('Pod {0}: {1}', first.pod.metadata.name, wholeMessage(first.message)),
+					...describeConfiguration(facts, nodeNameOf(first.pod)),
 					...(isFull && coversInDetail(facts.pods) ? [addressesInUse(facts, first.pod)] : []),
 				],
 				action: isFull
@@ -195,4 +203,15 @@ function addressesInUse({ pods }: ObjectFacts, waiting: KubeObject): string {
 		pod => nodeNameOf(pod) === node && usesPodNetwork(pod) && hasSandbox(pod),
 	);
 	return t('Pods on {0} that have an address: {1}.', node, holders.length);
+}
+
+/** A runtime uses only the first file of its folder. */
+function describeConfiguration({ hosts = [] }: ObjectFacts, node: string | undefined): string[] {
+	const { name = '', state } = machinesOf(hosts).find(each => each.state.nodeName === node) ?? {};
+	const file = state?.stamps?.find(({ path }) => /^\/etc\/cni\/net\.d\/.*\.(?:conf|conflist|json)$/.test(path));
+	if (!state || !file) {
+		return [];
+	}
+	const age = formatDuration(Math.max(0, state.now - file.changedAt));
+	return [t('The first network configuration on {0} is {1}. It changed {2} ago.', name, file.path, age)];
 }

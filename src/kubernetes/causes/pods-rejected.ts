@@ -23,13 +23,14 @@ interface Rule {
 export default cause({
 	id: 'kubernetes/pods-rejected',
 	title: 'A quota or a policy rejects pods',
+	isProved: true,
 	needs: ['now'],
 	uses: dependencyFacts,
 	acceptsPartial: true,
 	explains: dependentChecks,
 	*find(facts, findings) {
 		const ruled = refusalsOf(facts).flatMap(refusal => {
-			const rule = quotaRule(refusal) ?? policyRule(refusal);
+			const rule = quotaRule(refusal) ?? policyRule(refusal) ?? validationRule(refusal);
 			return rule ? [{ ...refusal, rule }] : [];
 		});
 		for (const all of Map.groupBy(ruled, ({ rule }) => rule.shared ?? rule.because).values()) {
@@ -176,4 +177,13 @@ function policyRule({ workload: { namespace = '' }, message }: Refusal): Rule | 
 	return webhook === undefined
 		? undefined
 		: { because: t('the admission webhook {0} denies them', webhook), steps: [comply] };
+}
+
+/** The template was valid when it was saved, so the rules of the API server have changed, or something has changed the pod. */
+function validationRule({ message }: Refusal): Rule | undefined {
+	const [, error] = /Pod "[^"]{1,253}" is invalid: (.+)/.exec(message) ?? [];
+	const text = t('Correct this field in the pod template, or the setting or webhook that makes it invalid.');
+	return error === undefined
+		? undefined
+		: { because: t('the API server refuses them as invalid: {0}', wholeMessage(error, 200)), steps: [manual(text)] };
 }

@@ -32,6 +32,7 @@ type WebhookFacts = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'bundleCert
 export default cause({
 	id: 'kubernetes/webhook-down',
 	title: 'Admission webhook does not work',
+	isProved: true,
 	needs: ['validatingWebhookConfigurations', 'mutatingWebhookConfigurations', 'now'],
 	uses: [...dependencyFacts, 'podLogs', 'bundleCertificates'],
 	acceptsPartial: true,

@@ -101,6 +101,18 @@ export const apiCalls = {
 		...(resource.metadataOnly && { accept: metadataObject }),
 		connection: 'watch',
 	}),
+	/** With times, which the lines of CoreDNS lack. */
+	recentLog: (namespace: string, pod: string, container: string): ApiCall => ({
+		verb: 'GET',
+		path: `${podPath(namespace, pod)}/log?${new URLSearchParams({
+			container,
+			tailLines: '300',
+			sinceSeconds: '600',
+			limitBytes: '1000000',
+			timestamps: 'true',
+		})}`,
+		accept: '*/*',
+	}),
 	log: (namespace: string, pod: string, container: string, tailLines: number, previous: boolean): ApiCall => ({
 		verb: 'GET',
 		path: `${podPath(namespace, pod)}/log?${new URLSearchParams({

@@ -1,4 +1,5 @@
 import type { KubernetesProbes } from '../../model/facts.ts';
+import { PermissionError } from '../../model/permission.ts';
 import { slowCallMs, slowCallsIn } from '../analysis/etcd/etcd-calls.ts';
 import {
 	type ApiServerVersion,
@@ -22,7 +23,7 @@ import type { Lists } from './lists.ts';
 import { bundleCertificates, secretCertificates } from './object-certificates.ts';
 import { certificatesOfApiServer, healthOfApiServer, metricsOfApiServer, versionOfApiServer } from './own-facts.ts';
 import { findExtensionNamespaces } from '../analysis/wanted-logs.ts';
-import { readPodLogs } from './pod-logs.ts';
+import { readPodLogs, readSystemLogs } from './pod-logs.ts';
 import type { ListProbes } from './list-probes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -122,6 +123,15 @@ export function kubernetesProbes(
 			const endpointSlices = isEtcdUnasked ? await optional(listed.endpointSlices) : [];
 			const clues = { pods, nodes, leases, silent, withLogs, isEtcdUnasked, endpointSlices, extensions };
 			return readPodLogs(client, clues, signal);
+		},
+		systemLogs: async signal => {
+			// Over SSH, the lists fill the few connections, and the time for the logs would pass in the queue.
+			await Promise.allSettled([listed.kubeEvents(signal), listed.deployments(signal)]);
+			return readSystemLogs(client, await listed.pods(signal), signal);
+		},
+		listAccess: async signal => {
+			const lists = await Promise.allSettled([listed.nodes, listed.pods, listed.namespaces].map(list => list(signal)));
+			return { isDenied: lists.every(list => list.status === 'rejected' && list.reason instanceof PermissionError) };
 		},
 		etcdAccess: signal => etcd.access(signal),
 	};

@@ -152,7 +152,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 				variants: [{ pattern: /fileutil: /, ...dataLocked }],
 			},
 			{
-				pattern: /\bpage \d+ already freed|invalid page type|assertion failed: Page expected/,
+				pattern: /\bpage \d+ already freed|invalid page (?:type|allocation)|assertion failed: Page expected/,
 				name: 'page … already freed',
 				...pagesDamaged,
 			},

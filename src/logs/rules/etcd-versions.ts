@@ -61,7 +61,15 @@ export const etcdVersionRules: readonly LogRule[] = rulesOf(
 				pattern: /detected (?:disallowed )?custom (?:v2store )?content|illegal v2store content/,
 				name: 'detected disallowed custom content in v2store',
 				isLeading: true,
-				variants: [{ pattern: /disallowed custom content|illegal/, ...versionSkipped }],
+				variants: [
+					{
+						pattern: /disallowed custom content|illegal/,
+						id: 'etcd-v2-data',
+						because: '{0} has keys of the v2 API, with which this etcd version does not start',
+						remedy:
+							'Start {0} with its previous version again. Before the next upgrade, move the clients of these keys and their data to the v3 API. Then delete the v2 keys.',
+					},
+				],
 			},
 			{
 				pattern: /--v2-deprecation=write-only-skip-check is enabled/,

@@ -31,7 +31,9 @@ export const causeShape = v.object({
 	urgentIf: v.exactOptional(text),
 	/** The setting in a file that controls it. */
 	anchor: v.exactOptional(anchorShape),
-	/** The observation that would prove this cause; set if the facts also allow another one. */
+	/** Missing in runs that earlier releases stored. */
+	certainty: v.exactOptional(v.picklist(['proved', 'likely', 'open'])),
+	/** Only earlier releases could store it. */
 	verify: v.exactOptional(text),
 	/** Names only the part that failed: another cause that explains the same findings is preferred. */
 	isFallback: flag,

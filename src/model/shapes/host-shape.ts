@@ -189,6 +189,8 @@ const state = v.object({
 	stamps: v.exactOptional(v.array(stamp)),
 	/** Some kernel settings, by their path. */
 	kernel: v.exactOptional(textsByName),
+	/** On a control plane node: the rules of iptables that have stopped packets to a TCP port, if no rule before them can accept any. */
+	blockingRules: v.exactOptional(texts),
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),
 	etcdData: v.exactOptional(etcdFolder),

@@ -125,6 +125,10 @@ export const kubernetesShapes = {
 	/** Objects that Cluster API refers to (infrastructure, bootstrap, control plane), of any kind. */
 	clusterApiReferences: listing,
 	podLogs: v.array(podLog),
+	/** The recent errors and warnings of running pods of the control plane and its add-ons. */
+	systemLogs: v.array(podLog),
+	/** Whether the user was denied the lists of nodes, pods and namespaces. */
+	listAccess: v.object({ isDenied: flag }),
 	/** Identity of the cluster, and how its etcd was reached. */
 	etcdAccess,
 };

@@ -4,7 +4,7 @@ import type { Explained, ExplainedCause, ProblemGroup } from '../../engine/expla
 import type { Course } from '../../model/course.ts';
 import type { Finding, ShownChange } from '../../model/finding.ts';
 import { mainChangeOf } from '../cause-change.ts';
-import { sentencesOf, urgencyOf } from '../headline.ts';
+import { describeCertainty, sentencesOf, urgencyOf } from '../headline.ts';
 import { nothingFound } from '../nothing-found.ts';
 import { html, type Html } from './html.ts';
 import { shortLocation, type PageAction, type PageLinks } from './links.ts';
@@ -12,7 +12,7 @@ import { progressList, remedyPart } from './advice-part.ts';
 import { keepOpenSteps, listCards, listSteps, type Card } from './cards.ts';
 import { resolvedCards } from './course-section.ts';
 import { describeStart } from './course-words.ts';
-import { leadsSection } from './leads-section.ts';
+import { anomaliesSection, leadsSection } from './leads-section.ts';
 
 /** Findings of one group that are shown before the others are collapsed. */
 const maxShown = 3;
@@ -26,7 +26,8 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 	const render = (card: Card, number: string) =>
 		'cause' in card.about ? causeCard(card, card.about, number, page) : groupCard(card, card.about, number, page);
 	return html`${urgent.length === 0 ? undefined : html`<h2>${t('Fix these, in this order')}</h2>`}
-	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${leadsSection(report, links)} ${resolvedCards(course)}
+	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${leadsSection(report, links)}
+	${anomaliesSection(report, links)} ${resolvedCards(course)}
 	${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
 	${improvements.map(card => render(card, ''))} ${cards.length === 0 ? html`<p>${nothingFound(report)}</p>` : undefined}
 	${unknownList(report)}`;
@@ -40,18 +41,16 @@ interface CardPage {
 
 function causeCard({ id, grade, trouble }: Card, each: ExplainedCause, number: string, page: CardPage): Html {
 	const { explained, links, now } = page;
-	const { title, steps, findings, alternatives, verify } = each;
+	const { title, steps, findings } = each;
 	const changed = mainChangeOf(each);
 	const buttons = links.actionsOf?.(keepOpenSteps(each, trouble)) ?? [];
 	const since = trouble && describeStart(trouble.start, now);
 	return html`<article id="${id}" class="card ${grade}" tabindex="-1">
-		${heading(`${number}${title}`, urgencyOf(each, explained), since, place(each, links))}
+		${heading(`${number}${title}`, urgencyOf(each, explained), since, place(each, links), describeCertainty(each))}
 		${sentencesOf(each, explained).map(sentence => html`<p>${sentence}</p>`)}
 		<div class="action">
 			<strong>${t('What to do:')}</strong> ${progressList(listSteps(steps, trouble), links, buttons, now)}
 		</div>
-		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
-		${alternatives.map(other => html`<p>${t('Or {0}. To be sure: {1}', other.because, other.verify ?? '')}</p>`)}
 		${changed && html`<p>${t('Proposed change for "{0}":', changed.title)}</p>`} ${diff(changed?.change)}
 		${actions(buttons)}
 		<details id="${id}-symptoms">
@@ -107,11 +106,17 @@ function groupCard({ id, grade, trouble }: Card, group: ProblemGroup, number: st
 			</article> `;
 }
 
-function heading(title: string, urgency: string | undefined, since: string | undefined, where: Html | undefined): Html {
+function heading(
+	title: string,
+	urgency: string | undefined,
+	since: string | undefined,
+	where: Html | undefined,
+	certainty?: string,
+): Html {
 	return html`<header>
 		<h3>${title}</h3>
 		${urgency && html`<span class="urgency">${urgency}</span>`} ${since && html`<span class="since">${since}</span>`}
-		${where && html`<p>${where}</p>`}
+		${certainty && html`<span class="dim">${certainty}</span>`} ${where && html`<p>${where}</p>`}
 	</header>`;
 }
 

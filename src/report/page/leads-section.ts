@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/report.ts';
 import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
-import { leadsTitle, leadTitle, maxLeadItems } from '../lead-text.ts';
+import { anomaliesTitle, leadsTitle, leadTitle, maxLeadItems } from '../lead-text.ts';
 import { html, type Html } from './html.ts';
 import { shortLocation, type PageLinks } from './links.ts';
 
@@ -10,6 +10,16 @@ export function leadsSection({ leads }: Report, links: PageLinks): Html | undefi
 		leads &&
 		html`<h2>${leadsTitle()}</h2>
 			${leads.map(lead => leadCard(lead, links))}`
+	);
+}
+
+export function anomaliesSection({ anomalies }: Report, links: PageLinks): Html | undefined {
+	return (
+		anomalies &&
+		html`<details id="anomalies" class="card lead">
+			<summary>${anomaliesTitle()} (${String(anomalies.total)})</summary>
+			${anomalies.items.map(item => html`<p>${item.text} ${place(item, links)}</p>`)}
+		</details>`
 	);
 }
 

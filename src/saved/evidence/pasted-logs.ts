@@ -18,6 +18,7 @@ import {
 	canBeOfApplication,
 	findBroken,
 	findCrashedPod,
+	isPastEvent,
 	showsOnlyWorkingApplications,
 } from './unowned-logs.ts';
 
@@ -56,7 +57,7 @@ export async function digestPasted(
 		const tally = newLogTally();
 		let count = 0;
 		await forEachLine(log, signal, (text, number) => {
-			const line = hasOtherFacts && triedName.test(text) ? '' : text;
+			const line = hasOtherFacts && (triedName.test(text) || isPastEvent(text, facts)) ? '' : text;
 			if (line.trim() !== '') {
 				tally.add(line, number);
 				count++;

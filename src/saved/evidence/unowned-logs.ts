@@ -1,9 +1,11 @@
+import { lookUp } from '../../kubernetes/analysis/lookup.ts';
 import { containerStatusesOf, phaseOf, staticComponents } from '../../kubernetes/analysis/pods.ts';
+import { isPodReady } from '../../kubernetes/analysis/recovery.ts';
 import { isOfRuntime } from '../../logs/error-layer.ts';
 import { reasonsOf } from '../../logs/log-reasons.ts';
 import { programInName } from '../../logs/programs.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { conditionOf, covers, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import type { Saved } from '../saved.ts';
 import { componentOfPodLog, isFailingPod, nameOfWriter } from './log-owners.ts';
@@ -87,4 +89,15 @@ function podsOf(component: string, pods: readonly KubeObject[]): KubeObject[] {
 		({ metadata: { namespace, name } }) =>
 			!name.includes('-guard-') && componentOfPodLog({ ...(namespace && { namespace }), pod: name }) === component,
 	);
+}
+
+/** A row of `kubectl get events -A` whose pod is ready or gone, as another file shows. An event stays for an hour. */
+export function isPastEvent(line: string, facts: Partial<Facts>): boolean {
+	const [, namespace, name] =
+		/^([\w-]{1,63}) {2,70}\S{1,20} {2,20}Warning {2,9}\w{1,60} {2,60}pod\/(\S{1,253}) /.exec(line) ?? [];
+	if (name === undefined) {
+		return false;
+	}
+	const pod = lookUp(facts, { kind: 'Pod', namespace, name });
+	return pod ? isPodReady(pod) : covers(facts.pods, namespace);
 }

@@ -97,17 +97,6 @@ describe('explain', () => {
 		);
 	});
 
-	it('lists two equally likely causes and how to distinguish them', () => {
-		const { causes } = explained(checks, [
-			claiming({ id: 'one', explains: ['a', 'b', 'c'], verify: 'look here' }),
-			claiming({ id: 'other', explains: ['a', 'b', 'c'], verify: 'look there' }),
-		]);
-		assert.deepEqual(
-			causes.map(each => [each.cause, each.alternatives.map(other => other.verify)]),
-			[['one', ['look there']]],
-		);
-	});
-
 	it('keeps hygiene findings separate, whatever their severity', () => {
 		const { risks, hygiene } = explained([failing('old', 'error', true), failing('new'), failing('fyi', 'info')], []);
 		assert.deepEqual(

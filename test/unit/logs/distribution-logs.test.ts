@@ -160,7 +160,7 @@ describe('The log of a distribution', () => {
 				`[   62.100000] [talos] failed to pull image "r.example.com/siderolabs/kubelet:v1": ${unreachable}`,
 			],
 			/^the image \S+kubelet:v1 cannot be pulled/,
-			/\(act now\) \[talos\] failed to pull/,
+			/\(act now\) – most likely \[talos\] failed to pull/,
 		],
 		[
 			'talos',

@@ -18,7 +18,7 @@ describe('The findings on the page', () => {
 		const none = [0, 1, 2].map(index => silent(index));
 		const { report } = runOf({ key: 'a', facts: { statuses: none, linearizableReads: none, memberLists: none } });
 		const explained = explain(report);
-		const cause = { cause: 'full', title: 'Full', evidence: [], alternatives: [], impact: 'writes' };
+		const cause = { cause: 'full', title: 'Full', evidence: [], impact: 'writes' };
 		const setting = (flag: string) => ({
 			...explained.risks[0].findings[0],
 			check: flag,

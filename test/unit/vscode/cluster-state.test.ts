@@ -183,7 +183,11 @@ describe('The state of a cluster', () => {
 				assert.equal(health.level, 'error');
 				assert.match(
 					health.sentence,
-					new RegExp(`^Writes fail. It is not known whether reads work. Error: .*${alarm}`),
+					new RegExp(
+						alarm === 'NOSPACE'
+							? '^Writes fail because .*NOSPACE'
+							: '^Writes fail. It is not known whether reads work. Error: .*CORRUPT',
+					),
 				);
 			});
 		}
@@ -202,7 +206,7 @@ describe('The state of a cluster', () => {
 			const poll = pagesOf({ answer: { health: { ok: false, reason: 'ALARM NOSPACE' } } });
 			const { health, shown } = await stateAfter(diagnosisOf(), poll);
 			assert.equal(health.short, 'writes fail');
-			assert.match(findingsOf(shown.report)[0].message, /NOSPACE/);
+			assert.equal(findingsOf(shown.report)[0].check, 'etcd/alarm-nospace');
 		});
 	});
 

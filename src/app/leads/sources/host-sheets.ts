@@ -47,8 +47,9 @@ function readComponent(one: HostComponent, machine: Machine): Content[] {
 	const ofFiles = [...Map.groupBy(files, ({ use }) => use)].flatMap(([use, alike]): Content[] => {
 		const entries = alike.flatMap(file => (use === 'unit' ? readUnit : readFields)(file, machine));
 		const start = place(alike[0] && { path: alike[0].path, text: '' });
-		// The variables of an environment file are among the flags.
-		return entries.length > 0 ? [{ component, kind: use, settings: new Map(entries), home: start }] : [];
+		// The variables of an environment file are among the flags, and so are the plain keys of etcd's file.
+		const others = entries.filter(([key]) => use !== 'etcd-config' || !(key in flags));
+		return entries.length > 0 ? [{ component, kind: use, settings: new Map(others), home: start }] : [];
 	});
 	const named = one.paths.flatMap(({ path, namedBy }) =>
 		path === undefined

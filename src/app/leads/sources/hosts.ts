@@ -11,6 +11,7 @@ import type { Change, LeadSource, LoggedError, Part } from '../lead-source.ts';
 import { readHostSheets } from './host-sheets.ts';
 import { readKubeadmBaseline } from './kubeadm-baseline.ts';
 import { readLogErrors } from './log-errors.ts';
+import { readUnitBaseline } from './unit-baseline.ts';
 
 /** Setting a node up or booting it writes files for this long. Quorum default. */
 const settlingMs = 60_000;
@@ -135,6 +136,6 @@ export const hostSource: LeadSource = {
 	findParts,
 	readErrors,
 	readSheets: ({ hosts = [] }) => machinesOf(hosts).flatMap(machine => readHostSheets(machine)),
-	readBaseline: readKubeadmBaseline,
+	readBaseline: (facts, sheet) => readKubeadmBaseline(facts, sheet) ?? readUnitBaseline(sheet),
 	listChanges: ({ hosts = [] }) => machinesOf(hosts).flatMap(listChanges),
 };

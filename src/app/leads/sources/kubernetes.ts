@@ -25,6 +25,7 @@ import {
 } from '../../../model/kubernetes.ts';
 import { nameNode, type Change, type LeadSource, type Part, type Sheet } from '../lead-source.ts';
 import { readObjectErrors } from './kubernetes-errors.ts';
+import { listLogAnomalies } from './log-errors.ts';
 import { listObjectChanges } from './object-changes.ts';
 import { listFlags, listPodFields } from './settings.ts';
 
@@ -166,6 +167,7 @@ function listPodStarts(facts: Partial<Facts>): Change[] {
 export const kubernetesSource: LeadSource = {
 	findParts,
 	readErrors: readObjectErrors,
+	listAnomalies: listLogAnomalies,
 	readSheets,
 	listChanges: (facts, parts) => [...listObjectChanges(facts, parts), ...listPodStarts(facts)],
 };

@@ -1,5 +1,9 @@
+import { layerOf } from '../../../host/analysis/machine.ts';
+import { listRunningLogs } from '../../../kubernetes/analysis/components/running-logs.ts';
+import { isNormalError, nameKind } from '../../../logs/normal/normal-errors.ts';
 import { findRecurringErrors } from '../../../logs/recurring-errors.ts';
-import type { LoggedError } from '../lead-source.ts';
+import type { Facts } from '../../../model/facts.ts';
+import type { Anomaly, LoggedError } from '../lead-source.ts';
 
 /** The kubelet logs these whenever a container or the API server fails. */
 const followsFromOthers = /CrashLoopBackOff|mirror pod/;
@@ -18,4 +22,22 @@ export function readLogErrors(
 			first,
 			isSymptom: reason?.isSymptom || reason?.isOfClient,
 		}));
+}
+
+/** Checks judge these delays by their size. */
+const measured = /took too long|slow fdatasync|failed to send out heartbeat on time/;
+
+/** From the logs of hosts and of pods alike. */
+export function listLogAnomalies(facts: Partial<Facts>): Anomaly[] {
+	return listRunningLogs(facts).flatMap(({ program: component, node, source, errors }) =>
+		errors
+			.filter(error => !error.isFatal && !followsFromOthers.test(error.line) && !isNormalError(component, error))
+			.filter(({ line }) => !measured.test(line))
+			.map(({ line: whole, count, first, layer, reason }): Anomaly => {
+				const line = whole.replace(/ logger="UnhandledError".*/, '');
+				const kind = reason ? `${component} ${reason.id}` : nameKind(component, line);
+				const own = layer === 'workloads' ? layer : layerOf({ component });
+				return { line, count, first, component, node, source, kind, layer: own, isSymptom: reason?.isSymptom };
+			}),
+	);
 }

@@ -40,7 +40,7 @@ function findHost({ endpoint, memberName }: From, { hosts = [], now = 0 }: Known
 	const name = hostOf(endpoint);
 	const read = hosts.filter(host => 'state' in host);
 	return read.flatMap(({ state, destination }) => {
-		const { process, flags = {} } = state.components.find(({ component }) => component === 'etcd') ?? {};
+		const { process, unit, flags = {} } = state.components.find(({ component }) => component === 'etcd') ?? {};
 		if (!process || process.isStopped || process.startedAt - (state.clockOffsetMs ?? 0) > now - startMs) {
 			return [];
 		}
@@ -58,7 +58,10 @@ function findHost({ endpoint, memberName }: From, { hosts = [], now = 0 }: Known
 			['*', '0.0.0.0', '::', ...addresses].includes(address) ||
 			(isName && /^127\.|^::1$/.test(address) === isLoopback(endpoint));
 		const isListening = listeners.some(each => each.port === port && accepts(each.address.replace(/^::ffff:/, '')));
-		return isMeant && port > 0 && listeners.length > 0 ? [{ listeners, isListening }] : [];
+		// Then the refusal and the sockets can be those of different runs, or of one that opens or closes its ports.
+		const isConfigured = (process.flags['listen-client-urls'] ?? '').split(',').some(url => sameUrl(url, endpoint));
+		const isRestarting = isListening ? unit?.active === 'activating' : isConfigured;
+		return isMeant && !isRestarting && port > 0 && listeners.length > 0 ? [{ listeners, isListening }] : [];
 	})[0];
 }
 
@@ -75,4 +78,11 @@ function findPeerPort({ endpoint }: From, { peerConnections = [] }: Known): Runn
 /** A peer port that demands the certificate of a peer shows only its own. */
 export function mayBeEtcd({ clusterId, refusal }: PeerConnection): boolean {
 	return clusterId !== undefined || refusal !== undefined;
+}
+
+/** A reply that comes too late through SSH says less than the probe that the member has passed on its own host. */
+export function isReadyOnHost({ memberName, silence }: FailedReply, { hosts = [] }: Known): boolean {
+	const components = hosts.flatMap(host => ('state' in host && !host.state.isSaved ? host.state.components : []));
+	const own = components.find(({ component, flags }) => component === 'etcd' && flags['name'] === memberName);
+	return silence.stage === 'deadline' && own?.health?.outcome === 'ok' && own.health.url.includes('/readyz');
 }

@@ -1,9 +1,10 @@
+import type { Explanation } from '../../../model/cause.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { manualCause } from '../../../engine/cause.ts';
-import { failedReplies } from '../../../model/reply.ts';
+import { answersOf, failedReplies, type FailedReply } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { manual } from '../../../model/action.ts';
+import { manual, onHost, type ManualStep } from '../../../model/action.ts';
 
 /**
  * Members reject the password or the TLS handshake, or do not respond like etcd. If all do, nothing is known about the
@@ -13,6 +14,7 @@ export default manualCause({
 	id: 'etcd/access-refused',
 	title: 'Connection to etcd is rejected',
 	needs: ['linearizableReads'],
+	uses: ['hosts'],
 	explains: [
 		'etcd/tls-refused',
 		'etcd/authentication-required',
@@ -23,7 +25,7 @@ export default manualCause({
 		'etcd/permission-denied',
 	],
 	isFallback: true,
-	*find({ linearizableReads }, findings) {
+	*find({ linearizableReads, hosts = [] }, findings) {
 		const refused = failedReplies(linearizableReads).filter(({ silence }) =>
 			['tls', 'protocol', 'authentication'].includes(silence.stage),
 		);
@@ -31,7 +33,15 @@ export default manualCause({
 		const explains = findingsAbout(findings, refused);
 		const own = explains.find(({ severity }) => severity === 'error') ?? explains[0];
 		if (first && own) {
-			const isAll = refused.length === linearizableReads.length;
+			const needsLogin = refused.every(({ silence }) => silence.stage === 'authentication');
+			const isAll = needsLogin
+				? answersOf(linearizableReads).length === 0
+				: refused.length === linearizableReads.length;
+			// A diagnosis of hosts has only their certificates.
+			if (needsLogin && hosts.some(host => 'state' in host && !host.isFollowUp && !host.state.isSaved)) {
+				yield { ...askForLogin(refused), explains };
+				return;
+			}
 			const names = namesOf(refused.map(nameOf));
 			const isTls = first.silence.stage === 'tls';
 			yield {
@@ -64,3 +74,18 @@ export default manualCause({
 		}
 	},
 });
+
+/** Nothing is wrong with a cluster that asks for a password. */
+function askForLogin(refused: readonly FailedReply[]): Explanation<ManualStep> {
+	const endpoints = `--endpoints=${refused.map(({ endpoint }) => endpoint).join(',')}`;
+	const text = t('Diagnose the endpoints with a user that can read. If they use TLS, add --cacert, --cert and --key.');
+	return {
+		because: t('etcd requires a valid user and password'),
+		evidence: refused.slice(0, 1).map(({ silence }) => silence.message),
+		action: [
+			manual(text, { calls: [onHost('quorum', 'diagnose', endpoints, { before: '--user=', variable: 'NAME' })] }),
+		],
+		impact: 'load',
+		urgentIf: t('clients fail'),
+	};
+}

@@ -13,6 +13,7 @@ import { restart } from '../../steps/steps.ts';
 export default cause({
 	id: 'etcd/advertised-name-uncertified',
 	title: 'Server certificate lacks the advertised address',
+	isProved: true,
 	needs: ['certificates', 'memberLists'],
 	explains: ['etcd/certificate-names-mismatch', 'etcd/endpoint-not-advertised'],
 	*find(facts, findings) {

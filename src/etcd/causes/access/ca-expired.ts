@@ -18,6 +18,7 @@ import { names, stampOf } from '../../steps/steps.ts';
 export default manualCause({
 	id: 'etcd/ca-expired',
 	title: 'CA certificate has expired',
+	isProved: true,
 	needs: ['certificates', 'now'],
 	uses: ['ownCertificates'],
 	explains: [...outageSymptoms, 'etcd/certificate-expires', 'etcd/tls-refused'],

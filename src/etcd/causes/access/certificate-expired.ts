@@ -14,6 +14,7 @@ import { hasExpired } from '../../../model/certificate-age.ts';
 export default cause({
 	id: 'etcd/certificate-expired',
 	title: 'Server certificate has expired',
+	isProved: true,
 	needs: ['certificates', 'now'],
 	explains: [...outageSymptoms, 'etcd/certificate-expires', 'etcd/tls-refused'],
 	*find({ certificates, now }, findings) {

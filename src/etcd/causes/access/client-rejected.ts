@@ -5,6 +5,7 @@ import { explainFailures } from '../../analysis/request-explanations.ts';
 export default cause({
 	id: 'etcd/client-rejected',
 	title: 'etcd rejects the requests of a client',
+	isProved: true,
 	needs: ['metrics'],
 	uses: ['authentication', 'anonymousReads'],
 	explains: ['etcd/requests-rejected'],

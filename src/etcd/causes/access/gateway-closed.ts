@@ -17,6 +17,7 @@ import { restart } from '../../steps/steps.ts';
 export default cause({
 	id: 'etcd/gateway-closed',
 	title: 'Clients cannot use the JSON gateway',
+	isProved: true,
 	needs: ['jsonGateways'],
 	explains: ['etcd/gateway-unusable'],
 	*find(facts, findings) {

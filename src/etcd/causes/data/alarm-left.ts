@@ -12,6 +12,7 @@ import { disarmPlan } from '../../steps/space-steps.ts';
 export default cause({
 	id: 'etcd/alarm-left',
 	title: 'NOSPACE alarm is still active, although space was freed',
+	isProved: true,
 	needs: ['statuses', 'metrics', 'now'],
 	explains: ['etcd/alarm-nospace', 'etcd/health-failing', 'etcd/proposals-failing', 'etcd/requests-failing'],
 	*find(facts, findings) {

@@ -5,7 +5,7 @@ import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { readRunningFlags } from '../../analysis/process/running-flags.ts';
 import { atLeastAdvised } from '../../analysis/quota-proposal.ts';
 import { namesOf } from '../../../base/name-list.ts';
-import { fitsAfterDefragmentation, sizesOf, type Space } from '../../analysis/space.ts';
+import { fitsAfterDefragmentation, sizesInMetrics, sizesOf, type Space } from '../../analysis/space.ts';
 import { formatBytes, GiB } from '../../../base/bytes.ts';
 import { cause } from '../../../engine/cause.ts';
 import type { Facts } from '../../../model/facts.ts';
@@ -13,6 +13,7 @@ import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { stepMember } from '../../analysis/votes.ts';
+import { diagnoseHosts } from '../../steps/host-steps.ts';
 import { allVoters, disarmPlan, freeSpaceSteps, learnersOf, resolveSteps } from '../../steps/space-steps.ts';
 import { awaitVoters, restart } from '../../steps/steps.ts';
 import { compactsAutomatically } from '../../../model/flags.ts';
@@ -24,8 +25,9 @@ import { compactsAutomatically } from '../../../model/flags.ts';
 export default cause({
 	id: 'etcd/space-used-up',
 	title: 'Database fills its space quota',
-	needs: ['statuses', 'metrics', 'now'],
-	uses: ['apiServerMetrics', 'manifests', 'memberLists', 'hosts'],
+	isProved: true,
+	needs: ['metrics', 'now'],
+	uses: ['statuses', 'apiServerMetrics', 'manifests', 'memberLists', 'hosts'],
 	explains: [
 		'etcd/alarm-nospace',
 		'etcd/quota-near-limit',
@@ -37,10 +39,12 @@ export default cause({
 		'etcd/proposals-failing',
 		'etcd/requests-failing',
 	],
-	*find(facts, findings) {
-		const sizes = sizesOf(facts);
+	*find(given, findings) {
+		const facts = { statuses: [], ...given };
+		const hasStatus = answersOf(facts.statuses).length > 0;
 		const near = findings.filter(({ check }) => check === 'etcd/quota-near-limit');
 		const isReached = findings.some(({ check }) => check === 'etcd/alarm-nospace');
+		const sizes = hasStatus || !isReached ? sizesOf(facts) : sizesInMetrics(facts.metrics);
 		const full = isReached
 			? sizes.filter(({ isFull }) => isFull)
 			: sizes.filter(({ from }) => findingsAbout(near, [from]).length > 0);
@@ -64,12 +68,20 @@ export default cause({
 				evidenceOf(full.reduce((most, each) => (each.inUseBytes > most.inUseBytes ? each : most))),
 				...objectsByResource(facts.apiServerMetrics),
 			],
-			action: [...awaitVoters(facts), ...actionOf(full, sizes, isReached, facts)],
+			action: hasStatus ? [...awaitVoters(facts), ...actionOf(full, sizes, isReached, facts)] : [askForAccess()],
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
 			anchor: etcdFlagAnchor(['quota-backend-bytes'], first.from),
 		};
 	},
 });
+
+function askForAccess(): Step {
+	return diagnoseHosts(
+		t(
+			'The steps that free space need the state of all members. Diagnose again with etcdctl in the pods, or on the nodes.',
+		),
+	);
+}
 
 function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	return t(

@@ -36,6 +36,9 @@ export default manualCause({
 		);
 		yield {
 			isPointer: true,
+			// A removed member ends at each start.
+			followsFrom: other =>
+				other.id === 'etcd/not-a-member' && members.every(each => findingsOfMember(other.findings, each).length > 0),
 			// If it ended while it was asked, its ports and connections show nothing else.
 			isFallback: !facts.presence || !hasEnded,
 			because: looping.length === 1 ? t('{0} crashes repeatedly', name) : t('{0} crash repeatedly', names),

@@ -1,3 +1,5 @@
+import type { Candidate } from '../../../engine/candidate.ts';
+import { installationOf } from '../../../procedures/find-installation.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findHistory, type HistoryFacts } from '../../analysis/history/member-history.ts';
 import { findUnheard, linkFacts } from '../../analysis/links/find-links.ts';
@@ -14,7 +16,7 @@ import {
 	titleDown,
 } from '../../analysis/links/describe-absence.ts';
 import { peerEvidence, usesPeerTls } from '../../analysis/peer-reach.ts';
-import { isRunning } from '../../analysis/process/running-member.ts';
+import { isReadyOnHost, isRunning } from '../../analysis/process/running-member.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { areAllVoters } from '../../analysis/whole-cluster.ts';
 import { cause } from '../../../engine/cause.ts';
@@ -28,7 +30,7 @@ import { stepMember } from '../../analysis/votes.ts';
 import { diagnoseMembers, findWhyDown, recoverIfGone } from '../../steps/host-steps.ts';
 import { findWhetherRuns, makeNamesResolve } from '../../steps/name-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
-import { readLog, restart, start } from '../../steps/steps.ts';
+import { etcdctl, quorum, readLog, respondingVoters, restart, start } from '../../steps/steps.ts';
 
 /** Members do not respond, and no other cause shows why. */
 export default cause({
@@ -48,7 +50,8 @@ export default cause({
 				isDown(reply) &&
 				reply.silence.cause === undefined &&
 				findingsOfMember(loops, reply).length === 0 &&
-				!isRunning(reply, facts),
+				!isRunning(reply, facts) &&
+				!isReadyOnHost(reply, facts),
 		);
 		const silent = [...queried, ...unqueriedDown(facts)].filter(reply => !restored.has(stepMember(reply).id));
 		// A learner does not vote, so it is not the reason if voters are down.
@@ -93,9 +96,11 @@ export default cause({
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
 				...(mayRun && !isLost ? [] : actionOf(startable, isLost, usesPeerTls(facts), dropOuts.length > 0)),
-				...(isLost ? [recoverIfGone()] : []),
+				...(isLost ? [recoverIfGone()] : adviseIfGone(isAbsent ? down : [], facts)),
 			],
 			reliesOn: { silent: down },
+			// The cause on its host follows from this one if a member only hangs.
+			...(hanging.length === 0 && { followsFrom: other => explainsAll(other, down) }),
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -103,6 +108,34 @@ export default cause({
 		};
 	},
 });
+
+function explainsAll({ proposed, isFallback, findings }: Candidate, down: readonly FailedReply[]): boolean {
+	return proposed.isObserved === true && !isFallback && down.every(each => findingsOfMember(findings, each).length > 0);
+}
+
+/** A machine that is off refuses no connection. Only the user knows whether it will return. */
+function adviseIfGone(down: readonly FailedReply[], facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
+	const gone = down.filter(each => each.silence.stage === 'tcp' && !isPortClosed(each));
+	// Other installations remove a member with its node or pod.
+	const isOfUser = ['unit', 'unknown', 'kubeadm'].includes(installationOf(facts).kind);
+	const voters = respondingVoters(facts);
+	if (!isOfUser || gone.length === 0 || voters.length === 0) {
+		return [];
+	}
+	const names = allNamesOf(gone.map(nameOf));
+	const check = t('Go on only if {0} cannot return: the machine or its disk is gone for good.', names);
+	const text = t('Remove each such member, one at a time. Then add new ones.');
+	const ids = gone.flatMap(({ memberId }) => memberId ?? []);
+	return [
+		manual(check, { isProof: true }),
+		manual(text, {
+			members: gone.map(stepMember),
+			calls: ids.map(id => quorum(voters, 'member', 'remove', id)),
+			byHand: [manual(text, { calls: ids.map(id => etcdctl(voters.at(-1), 'member', 'remove', id)) })],
+			intent: { to: 'remove' },
+		}),
+	];
+}
 
 /** A member that waits for its next start in a crash loop looks like one that was stopped. */
 function describeDropOuts(down: FailedReply, facts: HistoryFacts): string[] {

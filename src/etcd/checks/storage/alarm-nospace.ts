@@ -1,7 +1,7 @@
 import { alarmed, whoIs } from '../../analysis/alarms.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
-import { labelOf, subjectOf } from '../../../model/reply.ts';
+import { answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { freeSpace } from '../../../procedures/member-remedies.ts';
 
@@ -14,9 +14,13 @@ export default check({
 	),
 	severity: 'error',
 	needs: [],
-	helps: ['alarms', 'statuses', 'memberLists'],
+	helps: ['alarms', 'statuses', 'memberLists', 'health'],
 	*run(facts) {
-		for (const id of yield* alarmed('NOSPACE', facts)) {
+		// The health page names the alarm, but not who raised it.
+		const isOnlyOnPage =
+			answersOf(facts.statuses).length + answersOf(facts.alarms).length === 0 &&
+			answersOf(facts.health).some(({ answer }) => answer.health?.reason?.includes('NOSPACE'));
+		for (const id of isOnlyOnPage ? ['0'] : yield* alarmed('NOSPACE', facts)) {
 			const who = whoIs(id, facts);
 			yield {
 				message: t(

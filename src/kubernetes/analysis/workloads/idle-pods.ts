@@ -4,6 +4,7 @@ import { isReadOnHost } from '../../../host/analysis/node-condition.ts';
 import { findStartError, isAboutDuty, weighErrors } from '../../../host/analysis/ongoing-errors.ts';
 import { explainRefusedProbe } from '../../../host/analysis/probe-failure.ts';
 import { findNamedFlag } from '../../../host/causes/explain-log.ts';
+import { describeDenial, readDenial, restoreRole } from '../../../logs/denial.ts';
 import type { LogExplanation, LogReason } from '../../../logs/explain.ts';
 import { manual } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
@@ -54,6 +55,10 @@ function explainIdlePod(
 		facts.podLogs?.find(log => log.pod === name && log.namespace === namespace && !log.previous) ?? {};
 	const [error] = weighErrors(lines, component, { now: facts.now }).filter(({ reason }) => !reason?.isOfClient);
 	const known = error?.reason ?? (isUnready ? findStartError(lines, component) : undefined);
+	const denial = known && readDenial(known.line, component);
+	if (denial) {
+		return { ...known, because: describeDenial(denial), steps: () => [restoreRole(denial)] };
+	}
 	if (known || !error || !isAboutDuty(error.line)) {
 		return known?.isSymptom ? undefined : known;
 	}

@@ -15,6 +15,7 @@ const wrongAddress = 'kubernetes/address-without-service';
 export default manualCause({
 	id: 'kubernetes/dns-address-wrong',
 	title: 'Pods get a wrong address for DNS',
+	isProved: true,
 	needs: ['hosts', 'services', 'pods', 'now'],
 	uses: [...dependencyFacts, 'podLogs'],
 	acceptsPartial: true,

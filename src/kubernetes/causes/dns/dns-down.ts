@@ -13,6 +13,7 @@ import { podsFaultOf } from '../../analysis/backend-fault.ts';
 export default cause({
 	id: 'kubernetes/dns-down',
 	title: 'Cluster DNS does not work',
+	isProved: true,
 	needs: ['deployments', 'daemonSets', 'pods', 'now'],
 	uses: [...dependencyFacts, 'podLogs'],
 	acceptsPartial: true,

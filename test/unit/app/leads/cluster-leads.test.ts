@@ -29,7 +29,12 @@ describe('Leads', () => {
 		const countCalls = facts => {
 			let calls = 0;
 			const count = () => (calls++, []);
-			const leadFinder = { findLeads: count, listChanges: count };
+			const leadFinder = {
+				findLeads: count,
+				listChanges: count,
+				findSuspect: () => undefined,
+				findOpenErrors: () => undefined,
+			};
 			diagnose(checks, { facts, gaps: {} }, defaultSettings, { name: '', takenAt: now, causes, leadFinder });
 			return calls;
 		};

@@ -1,0 +1,80 @@
+import type { Explained } from '../../engine/explain.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import { layerHeight } from '../../model/layer.ts';
+import type { Anomaly, LeadSource, Part } from './lead-source.ts';
+
+/** Where each error that has not ended is accounted for. */
+export interface Account {
+	/** A cause or a finding is about its component, its subject, or something that it needs. */
+	readonly explained: readonly Anomaly[];
+	/** The lowest component first. */
+	readonly open: readonly Anomaly[];
+}
+
+/** A pod or a node is marked as not ready only some time after its fault. Quorum default. */
+const noticeMs = 300_000;
+
+export function makeAccount(facts: Partial<Facts>, shown: Explained, sources: readonly LeadSource[]): Account {
+	const anomalies = sources.flatMap(source => source.listAnomalies?.(facts) ?? []);
+	if (anomalies.length === 0) {
+		return { explained: [], open: [] };
+	}
+	const { causes, risks } = shown;
+	const all = [...causes, ...risks].flatMap(({ findings }) => findings);
+	const failures = [
+		...causes.filter(({ impact }) => impact !== 'load'),
+		...risks.filter(({ severity }) => severity === 'error'),
+	].flatMap(({ findings }) => findings);
+	const broken = [...sources.flatMap(source => source.findParts(facts, failures)), ...listFailingServices(shown)];
+	const isServerLost = failures.some(({ check }) => check === 'host/endpoint-unreachable');
+	const isExplained = (anomaly: Anomaly): boolean =>
+		(isServerLost && anomaly.isSymptom === true) ||
+		broken.some(part => dependsOn(anomaly, part) && !isLater(part, anomaly)) ||
+		all.some(finding => reports(finding, anomaly));
+	const explained = anomalies.filter(isExplained);
+	const rank = ({ layer, isSymptom }: Anomaly): number => 2 * layerHeight(layer) + (isSymptom ? 1 : 0);
+	return { explained, open: anomalies.filter(each => !explained.includes(each)).sort((a, b) => rank(a) - rank(b)) };
+}
+
+/** Findings about the whole cluster name no part. */
+function listFailingServices({ state, kubernetes }: Explained): Part[] {
+	if (state?.reads === 'fail' || state?.writes === 'fail') {
+		return [{ component: 'etcd', layer: 'etcd' }];
+	}
+	return kubernetes?.isReady === false ? [{ component: 'kube-apiserver', layer: 'api-server' }] : [];
+}
+
+/** The table of dependencies. A client explains no server, but the control plane also calls the kubelets. */
+function dependsOn({ component, node, layer }: Anomaly, part: Part): boolean {
+	const isThere = part.node === undefined || part.node === node;
+	switch (part.layer) {
+		case 'etcd':
+			return layer !== 'runtime';
+		case 'api-server':
+			return layer !== 'runtime' && layer !== 'etcd';
+		case 'host':
+		case 'runtime':
+		case 'kubelet':
+			return isThere || layer === 'api-server' || component === 'kube-controller-manager';
+		default:
+			return isThere && component === part.component;
+	}
+}
+
+function isLater({ since = 0 }: Part, { first = Infinity }: Anomaly): boolean {
+	return since > first + noticeMs;
+}
+
+/** Shorter names are also words of messages. */
+const minNameLength = 3;
+
+/** Whether a finding is about the log of this component, or about an object that the error names. */
+function reports({ subject, data }: Finding, { component, line }: Anomaly): boolean {
+	if (subject.kind !== 'object') {
+		return false;
+	}
+	const { kindName, name } = subject;
+	const isNamed = ['/', '"', ':', ' '].some(before => line.includes(before + name));
+	return data?.['component'] === component || (kindName !== 'Node' && name.length >= minNameLength && isNamed);
+}

@@ -1,0 +1,66 @@
+import { t } from '../base/localize.ts';
+import type { ActionStep } from '../model/action.ts';
+import type { FoundCause } from '../model/cause.ts';
+import type { Location } from '../model/finding.ts';
+import { actionText } from './action-text.ts';
+import { isOfApplications } from './applications.ts';
+import { explain, type ExplainedCause } from './explain.ts';
+import type { Report } from './report.ts';
+
+/** A setting that differs from that of the peers or of kubeadm, and that fits the evidence of a cause. */
+export interface Suspect {
+	readonly evidence: string;
+	/** A change that can be undone. */
+	readonly advice: string;
+	readonly location: Location | undefined;
+}
+
+/** Each costs a comparison of all nodes. */
+const maxCauses = 3;
+
+/** Gives the first causes the line and the usual value of the setting that they point to. */
+export function addSuspects(report: Report, findSuspect: (cause: ExplainedCause) => Suspect | undefined): Report {
+	const shown = explain(report).causes.filter(canBeOfSetting).slice(0, maxCauses);
+	const causes = (report.causes ?? []).map(cause => {
+		const own = shown.find(({ explains }) => explains === cause.explains);
+		const suspect = own && findSuspect({ ...own, evidence: cause.evidence });
+		return suspect ? addSuspect(cause, suspect) : cause;
+	});
+	return { ...report, causes };
+}
+
+/** An edit can restart a static pod. So steps that are about data, or that have an order for the quorum, stay as they are. */
+function canBeOfSetting(cause: ExplainedCause): boolean {
+	const isOrdered = ({ kind, discardsData, isProof, effect }: ActionStep): boolean =>
+		kind === 'wait' || discardsData === true || isProof === true || effect === 'interrupts' || effect === 'stops';
+	// A first step that runs a command can be a backup.
+	const beginsByHand = cause.steps[0]?.kind === 'manual';
+	return (
+		beginsByHand &&
+		cause.impact !== 'load' &&
+		!cause.isUnconfirmed &&
+		!isOfApplications(cause) &&
+		!cause.steps.some(isOrdered)
+	);
+}
+
+function addSuspect(cause: FoundCause, { evidence, advice, location }: Suspect): FoundCause {
+	const [first, ...others] = cause.steps ?? [];
+	// A cause that has a line already asks for an edit.
+	const steps: ActionStep[] =
+		first && cause.location
+			? [{ ...first, text: t('{0} Otherwise: {1}', advice, first.text) }, ...others]
+			: [
+					{ kind: 'manual', text: advice, ...(first?.host !== undefined && { host: first.host }) },
+					...(cause.steps ?? []),
+				];
+	const isOnLine = location?.file === cause.location?.file && location?.line === cause.location?.line;
+	return {
+		...cause,
+		evidence: [...cause.evidence, evidence],
+		steps,
+		action: actionText(steps),
+		...(cause.certainty === 'open' && { certainty: 'likely' }),
+		...(location && !isOnLine && { location }),
+	};
+}

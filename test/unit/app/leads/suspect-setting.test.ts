@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { findComponent, judgeRecorded } from '../../../support/judged-drills.ts';
+
+const hasSuspect = ({ evidence }) => evidence.some(sentence => sentence.startsWith('This difference'));
+
+describe('A setting that differs', function () {
+	this.timeout(60_000);
+
+	for (const [name, place, step] of [
+		['etcd-1-086/ssh', 'etcd-1:/etc/systemd/system/etcd.service:10', /set LimitNOFILE .* to 16384/],
+		['etcd-1-015/node', '/etc/systemd/system/etcd.service.d/limits.conf:2', /remove LimitDATA/],
+		['etcd-1-053/ssh', 'etcd-1:/etc/systemd/system/etcd.service:13', /remove --peer-cert-allowed-cn/],
+		['etcd-3-021/ssh', 'etcd-1:/etc/etcd/etcd.conf.yml:6', /set --listen-peer-urls .* to http:\/\/<node>:2380/],
+		['kubeadm-1-000/ssh', 'cp-1:/etc/kubernetes/manifests/kube-apiserver.yaml:16', /--allow-privileged .* to true/],
+	] as const) {
+		it(`gives the cause of ${name} its line and its first step`, () => {
+			const [{ location, steps }] = judgeRecorded(name).causes;
+			assert.equal(`${location?.file}:${location?.line}`, place);
+			assert.match(steps[0].text, step);
+		});
+	}
+
+	it('is no suspect if it cannot produce the error', () => {
+		assert.equal(judgeRecorded('etcd-1-015/ssh').causes[0].certainty, 'likely');
+		const { causes } = judgeRecorded('etcd-1-015/ssh', facts => {
+			const file = findComponent(facts, 'etcd-3', 'etcd').state.files.find(({ path }) => path.endsWith('limits.conf'));
+			file.text = file.text.replace('LimitDATA', 'Nice');
+		});
+		assert.deepEqual([hasSuspect(causes[0]), causes[0].certainty], [false, 'open']);
+	});
+
+	it('never gets the address of another node', () => {
+		for (const name of ['etcd-1-017/ssh', 'nodes/address']) {
+			const { causes } = judgeRecorded(name);
+			assert.equal(causes[0].cause, 'host/address-missing');
+			assert.deepEqual(causes.filter(hasSuspect), []);
+		}
+	});
+});
