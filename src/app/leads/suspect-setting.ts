@@ -55,6 +55,11 @@ export function findSuspect(
 		}
 		// Many clusters differ from kubeadm on purpose.
 		const isOdd = first.peers.length > 0 || isChanged(first, changes);
+		// Without the ClusterConfiguration, the baseline has only defaults, such as an etcd on the same node.
+		const isGuessed = first.peers.length === 0 && !facts.kubeadmConfig?.config;
+		if (isGuessed && (!isOdd || first.key.startsWith('--etcd-'))) {
+			return [];
+		}
 		const weight = weigh(first, cause, errors, isOdd && isOfBroken([first, ...others], trouble));
 		return weight > 0 ? [{ weight, first, others }] : [];
 	});

@@ -29,6 +29,12 @@ describe('A setting that differs', function () {
 		assert.deepEqual([hasSuspect(causes[0]), causes[0].certainty], [false, 'open']);
 	});
 
+	it('does not get the default of kubeadm if the cluster may always have had another value', () => {
+		const name = 'kubeadm-1-000/kubeconfig';
+		assert.ok(hasSuspect(judgeRecorded(name).causes[0]));
+		assert.ok(!hasSuspect(judgeRecorded(name, facts => delete facts.kubeadmConfig).causes[0]));
+	});
+
 	it('never gets the address of another node', () => {
 		for (const name of ['etcd-1-017/ssh', 'nodes/address']) {
 			const { causes } = judgeRecorded(name);
