@@ -39,7 +39,6 @@ export default manualCause({
 	id: 'kubernetes/service-misses-pods',
 	title: 'A Service does not lead to its pods',
 	variants: () => [missesPods(), scaledToZero()],
-	isProved: true,
 	needs: ['services', 'pods'],
 	uses: dependencyFacts,
 	acceptsPartial: true,
