@@ -215,6 +215,8 @@ function refusedBy(error: string): KubeObject {
 }
 
 const ofAdministrator = {
+	server: 'https://10.0.0.1:6443',
+	authorities: [],
 	client: {
 		subject: 'O=kubeadm:cluster-admins, CN=kubernetes-admin',
 		issuer: 'CN=kubernetes',

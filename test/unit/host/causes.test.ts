@@ -239,7 +239,8 @@ describe('A model of a node', () => {
 					end(state, 'kube-apiserver');
 					const own = certificate(state, '/apiserver.crt');
 					own.pair = 'differs';
-					state.certificates.forEach(each => isAlone && each !== own && !each.isAuthority && (each.signedBy = []));
+					const others = state.certificates.filter(each => each !== own && each.signedBy[0] === own.signedBy[0]);
+					others.forEach(each => isAlone && !each.isAuthority && (each.signedBy = []));
 				});
 				assert.match(summary, /because the key of apiserver.crt does not match/);
 				assert.equal(action.includes('kubeadm certs renew'), !isAlone, action);
