@@ -77,13 +77,13 @@ export default manualCause({
 
 /** Nothing is wrong with a cluster that asks for a password. */
 function askForLogin(refused: readonly FailedReply[]): Explanation<ManualStep> {
-	const endpoints = `--endpoints=${refused.map(({ endpoint }) => endpoint).join(',')}`;
+	const endpoints = refused.map(({ endpoint }) => endpoint).join(',');
 	const text = t('Diagnose the endpoints with a user that can read. If they use TLS, add --cacert, --cert and --key.');
 	return {
 		because: t('etcd requires a valid user and password'),
 		evidence: refused.slice(0, 1).map(({ silence }) => silence.message),
 		action: [
-			manual(text, { calls: [onHost('quorum', 'diagnose', endpoints, { before: '--user=', variable: 'NAME' })] }),
+			manual(text, { calls: [onHost('quorum', 'diagnose', '--endpoints', endpoints, '--user', { variable: 'NAME' })] }),
 		],
 		impact: 'load',
 		urgentIf: t('clients fail'),
