@@ -4,21 +4,14 @@ import type { Finding } from '../../model/finding.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { Anomaly, LeadSource, Part } from './lead-source.ts';
 
-/** Where each error that has not ended is accounted for. */
-export interface Account {
-	/** A cause or a finding is about its component, its subject, or something that it needs. */
-	readonly explained: readonly Anomaly[];
-	/** The lowest component first. */
-	readonly open: readonly Anomaly[];
-}
-
 /** A pod or a node is marked as not ready only some time after its fault. Quorum default. */
 const noticeMs = 300_000;
 
-export function makeAccount(facts: Partial<Facts>, shown: Explained, sources: readonly LeadSource[]): Account {
+/** The errors for which no cause or finding is about their component, their subject, or something that they need. The lowest first. */
+export function listOpenAnomalies(facts: Partial<Facts>, shown: Explained, sources: readonly LeadSource[]): Anomaly[] {
 	const anomalies = sources.flatMap(source => source.listAnomalies?.(facts) ?? []);
 	if (anomalies.length === 0) {
-		return { explained: [], open: [] };
+		return [];
 	}
 	const { causes, risks } = shown;
 	const all = [...causes, ...risks].flatMap(({ findings }) => findings);
@@ -32,9 +25,8 @@ export function makeAccount(facts: Partial<Facts>, shown: Explained, sources: re
 		(isServerLost && anomaly.isSymptom === true) ||
 		broken.some(part => dependsOn(anomaly, part) && !isLater(part, anomaly)) ||
 		all.some(finding => reports(finding, anomaly));
-	const explained = anomalies.filter(isExplained);
 	const rank = ({ layer, isSymptom }: Anomaly): number => 2 * layerHeight(layer) + (isSymptom ? 1 : 0);
-	return { explained, open: anomalies.filter(each => !explained.includes(each)).sort((a, b) => rank(a) - rank(b)) };
+	return anomalies.filter(each => !isExplained(each)).sort((a, b) => rank(a) - rank(b));
 }
 
 /** Findings about the whole cluster name no part. */

@@ -4,7 +4,7 @@ import type { Finding } from '../../model/finding.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
 import { describeChange, findRecentChanges } from '../recent-changes.ts';
-import { makeAccount } from './account.ts';
+import { listOpenAnomalies } from './account.ts';
 import { findDifferences } from './differences.ts';
 import type { Change, LeadSource, LoggedError } from './lead-source.ts';
 import { toAnomalyItems, toChangeItem, toDifferenceItem, toErrorItem } from './lead-words.ts';
@@ -32,7 +32,7 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 		findSuspect: cause => findSuspect(facts, cause, sources),
 		findOpenErrors: (explained, leads) => {
 			const quoted = leads.flatMap(({ items }) => items.map(({ text }) => text));
-			const kinds = [...Map.groupBy(makeAccount(facts, explained, sources).open, ({ kind }) => kind).values()];
+			const kinds = [...Map.groupBy(listOpenAnomalies(facts, explained, sources), ({ kind }) => kind).values()];
 			const unquoted = kinds.filter(alike => !alike.some(({ line }) => quoted.some(text => text.includes(line))));
 			return toLead('error', unquoted, alike => toAnomalyItems(alike, facts.now ?? 0))[0];
 		},
