@@ -49,11 +49,12 @@ export function completeReport(
 	finder: LeadFinder,
 ): Report {
 	const standing = found.filter(each => each.findings.length > 0);
-	const hints = findHints(report, standing, checks, finder);
-	const anomalies = finder.findOpenErrors(explain(report), hints.leads ?? []);
+	const shown = explain(report);
+	const hints = findHints(report, shown, standing, checks, finder);
+	const anomalies = finder.findOpenErrors(shown, hints.leads ?? []);
 	// No step may change a host that is off limits.
 	const isRestricted = report.crashed !== undefined || found.some(({ proposed }) => proposed.offLimits);
-	const located = isRestricted ? report : addSuspects(report, finder.findSuspect);
+	const located = isRestricted ? report : addSuspects(report, shown, finder.findSuspect);
 	return { ...located, ...hints, ...(anomalies && { anomalies }) };
 }
 
@@ -63,12 +64,13 @@ export function completeReport(
  */
 function findHints(
 	report: Report,
+	shown: Explained,
 	standing: readonly Candidate[],
 	checks: readonly Check[],
 	finder: LeadFinder,
 ): Pick<Report, 'leads' | 'changes'> {
 	const quotes = (report.causes ?? []).filter((_, index) => standing[index]?.proposed.isQuote);
-	const open = findOpenFindings(report, checks, quotes);
+	const open = findOpenFindings(shown, checks, quotes);
 	if (open) {
 		const leads = finder.findLeads(open);
 		return leads.length > 0 ? { leads } : {};
@@ -92,11 +94,10 @@ function isUnlocated({ id, proposed }: Candidate): boolean {
  * the causes that only quote an error.
  */
 function findOpenFindings(
-	report: Report,
+	explained: Explained,
 	checks: readonly Check[],
 	quotes: readonly FoundCause[],
 ): Finding[] | undefined {
-	const explained = explain(report);
 	const { cause, status } = decideFirstLine(explained);
 	const isOpen = (each: ExplainedCause): boolean =>
 		quotes.some(({ explains }) => explains === each.explains) ||

@@ -4,7 +4,7 @@ import type { FoundCause } from '../model/cause.ts';
 import type { Location } from '../model/finding.ts';
 import { actionText } from './action-text.ts';
 import { isOfApplications } from './applications.ts';
-import { explain, type ExplainedCause } from './explain.ts';
+import type { Explained, ExplainedCause } from './explain.ts';
 import type { Report } from './report.ts';
 
 /** A setting that differs from that of the peers or of kubeadm, and that fits the evidence of a cause. */
@@ -19,8 +19,12 @@ export interface Suspect {
 const maxCauses = 3;
 
 /** Gives the first causes the line and the usual value of the setting that they point to. */
-export function addSuspects(report: Report, findSuspect: (cause: ExplainedCause) => Suspect | undefined): Report {
-	const shown = explain(report).causes.filter(canBeOfSetting).slice(0, maxCauses);
+export function addSuspects(
+	report: Report,
+	explained: Explained,
+	findSuspect: (cause: ExplainedCause) => Suspect | undefined,
+): Report {
+	const shown = explained.causes.filter(canBeOfSetting).slice(0, maxCauses);
 	const causes = (report.causes ?? []).map(cause => {
 		const own = shown.find(({ explains }) => explains === cause.explains);
 		const suspect = own && findSuspect({ ...own, evidence: cause.evidence });
