@@ -29,8 +29,8 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${leadsSection(report, links)}
 	${anomaliesSection(report, links)} ${resolvedCards(course)}
 	${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
-	${improvements.map(card => render(card, ''))} ${cards.length === 0 ? html`<p>${nothingFound(report)}</p>` : undefined}
-	${unknownList(report)}`;
+	${improvements.map(card => render(card, ''))}
+	${cards.length === 0 && !report.anomalies ? html`<p>${nothingFound(report)}</p>` : undefined} ${unknownList(report)}`;
 }
 
 interface CardPage {

@@ -45,6 +45,12 @@ describe('An error that goes on in a running component', function () {
 		assert.deepEqual(v.parse(reportShape, JSON.parse(JSON.stringify(report))).anomalies, report.anomalies);
 	});
 
+	it('is not followed by an all-clear on the page', () => {
+		const { report, facts } = judgeRecorded(healthy, logInPod('kube-proxy', [unknown], 30));
+		const verdicts = report.verdicts.filter(({ verdict }) => verdict.kind === 'passed');
+		assert.doesNotMatch(toHtml({ report: { ...report, verdicts }, checks: [], facts }, '1'), /No problems found/);
+	});
+
 	it('takes three lines with all others', () => {
 		const messages = ['balance', 'open', 'close', 'print', 'sign'].map(verb => `Could not ${verb} the ledger`);
 		const { report, text } = judgeRecorded(healthy, logInPod('kube-proxy', messages, 30));
