@@ -21,6 +21,7 @@ const options = { settings: defaultSettings, targets: {}, now: 0 };
 const { entryPoints: _entries, outdir: _folder, ...bundling } = bundleOptions('cli');
 const modules = [
 	'lint/lint',
+	'lint/preview-errors',
 	'parse/index',
 	'kubeadm/render',
 	'editor/shown-findings',
@@ -30,6 +31,7 @@ const modules = [
 const contents = modules.map(name => `export * from './${name}.ts';`).join('\n');
 await build({ ...bundling, stdin: { contents, resolveDir: 'src/config' }, outfile: 'out/bench/lint.js' });
 type Engine = typeof import('../src/config/lint/lint.ts') &
+	typeof import('../src/config/lint/preview-errors.ts') &
 	typeof import('../src/config/parse/index.ts') &
 	typeof import('../src/config/kubeadm/render.ts') &
 	typeof import('../src/config/editor/shown-findings.ts') &
@@ -132,11 +134,12 @@ for (const small of [correctKubeadmFileOf(300), kubeadmFileOf(300)]) {
 			engine.findControlPlaneStarts(before);
 		});
 		const preview = elapsed(() => {
+			const error = before && engine.describePreviewErrors([before], options);
 			const rendering = before && engine.renderControlPlanes(before, {});
 			return (
 				rendering &&
 				'controlPlanes' in rendering &&
-				engine.findLineLinks(engine.formatPreview('', rendering.controlPlanes, []))
+				engine.findLineLinks(engine.formatPreview('', rendering.controlPlanes, [], undefined, error))
 			);
 		});
 		keys['a key'].push(markers);

@@ -11,6 +11,7 @@ In general, 0 means success, 1 means that Quorum found a problem, and 2 means th
 | \`inspect\` | The same. With a view such as \`keys\`: the file is damaged | No check had data. Without a problem: no known cause\\*, or a file was not read\\* |
 | \`lint\` | A finding at or above \`--fail-on\` | All relevant files are unreadable. Without a problem: one of them [could not be read](lint.md#files-that-are-not-checked)\\* |
 | \`lint --render\` | | The file is not valid YAML, or has no control plane |
+| \`upgrade-check\` | Something must be fixed before the upgrade | Without a problem: Quorum could not see enough |
 | \`events\`, \`capi describe\` | An event or an object at or above \`--fail-on\` | |
 | \`collect\` | | Nothing responded. The file is still saved |
 | any plan, also \`undelete --apply\` | The plan stopped at a step. You can resume it | The plan was refused or did not start |

@@ -27,6 +27,15 @@ async function noticeOfPackage(folder: string): Promise<string> {
 	if (file === undefined && license === undefined) {
 		throw new Error(`${folder} does not say under which license it is.`);
 	}
-	const text = file === undefined ? `License: ${license}` : await readFile(join(folder, file), 'utf8');
+	const text =
+		file === undefined
+			? [`License: ${license}`, ...(await findCopyrights(folder))].join('\n')
+			: await readFile(join(folder, file), 'utf8');
 	return `${name} ${version} (${license})\n\n${text.trim()}\n`;
+}
+
+/** A package without a file for its license names its owner in its README. */
+async function findCopyrights(folder: string): Promise<string[]> {
+	const readme = (await readdir(folder)).find(each => /^readme/i.test(each));
+	return readme === undefined ? [] : ((await readFile(join(folder, readme), 'utf8')).match(/^Copyright .*/gm) ?? []);
 }

@@ -124,6 +124,12 @@ export const suites = {
 		},
 		alone: true,
 	},
+	upgrade: {
+		size: 'lab',
+		args: mocha('test/drills/kubeadm/upgrade.test.ts'),
+		needs: { namespaces: true, sshd: true, drillNodes: true },
+		alone: true,
+	},
 	'drill-lab': {
 		size: 'lab',
 		args: mocha('test/drills/kubeadm/lab.test.ts'),

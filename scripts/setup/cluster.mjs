@@ -77,7 +77,7 @@ async function buildCoreDns() {
 }
 
 /** Takes seconds instead of the minutes of a build, and gives the labs a second version of Kubernetes. */
-async function installFromConda(names) {
+export async function installFromConda(names) {
 	const [version, dnsVersion] = ['1.34.3', '1.8.4'];
 	const packages = [`kubernetes-server=${version}`, `kubernetes-client=${version}`, `coredns=${dnsVersion}`];
 	const dir = join(cacheDir(), 'conda', `kubernetes-${version}-coredns-${dnsVersion}`);

@@ -151,6 +151,8 @@ function hexOf(head: Uint8Array): string {
 	return Array.from(head.subarray(0, 8), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
 function asciiOf(bytes: Uint8Array): string {
-	return String.fromCharCode(...bytes);
+	return decoder.decode(bytes);
 }

@@ -1,8 +1,12 @@
 import { isMaskedByCollector } from './masks.ts';
 
+/** A name between marks that `sed` or a build replaces: `@K8S_VERSION@`, `%NODE1%`. Not the escapes of a URL. */
+export const markedName = /@@?[A-Z_][A-Z\d_]*@@?|%(?![\dA-Fa-f]{2}%)[A-Za-z_]\w*%/;
+
 const gaps = [
 	// Shell and Cluster API variables, Go and Jinja templates, Ansible and Terraform.
-	/\$\{|\$\(|\$[A-Za-z_]|\{\{|\}\}|\{%|%\{|%(?![\dA-Fa-f]{2}%)[A-Za-z_]\w*%|@[A-Z_]+@/,
+	/\$\{|\$\(|\$[A-Za-z_]|\{\{|\}\}|\{%|%\{/,
+	markedName,
 	// `<token>`, `<your address>`
 	/<[^<>]*>/,
 	/^\s*\[[\w .-]+\]\s*$/,
@@ -12,6 +16,8 @@ const gaps = [
 	/(?:^|[^a-z])x{1,3}(?:\.x{1,3})+|^(?:\d+\.){3}x{1,3}(?:$|[:/])|^\.\.\.|\.\.\.$|…|xxxx/i,
 	/__\w+__|(?:^|[./:])_\w+_(?:$|[./:])|@@|#\{|%\(\w+\)s|\(\(|\[\[|^\{[\w.-]+\}$/,
 	/\bREPLACE\b/,
+	// `K8S_CGROUP_DRIVER`. Only ciphers, algorithms and flags of `umount` are written like this.
+	/^(?!TLS|SSL|EC|RSA|MNT_|UMOUNT_)[A-Z][A-Z\d]*(?:_[A-Z\d]+)+$/,
 	// `K8SVERSION`, `NODE_IP`, `https://HOST_IP:2379`: a variable name in capitals. Not a mode of kube-proxy.
 	/(?:^|\/\/)(?!IP(?:VS|TABLES)$)(?=[A-Z0-9_-]*(?:NAME|HOST|IP|DNS|SERVER|BALANCER|ADDR|VERSION|ENDPOINT|TOKEN|CLUSTER|NODE|DOMAIN|CIDR|SUBNET|PORT|REGION|USER|PASS|SECRET|URL))[A-Z][A-Z0-9_-]+(?:$|[:/])/,
 ];

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { mayBePatch } from '../config/analysis/patch-names.ts';
 import { defaultSettings } from '../engine/check.ts';
 import { isNothingKnown } from '../engine/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
@@ -93,11 +94,12 @@ async function renderFromTerminal(paths: readonly string[], flags: LintFlags): P
 	}
 	const { renderFile } = await import('../config/lint/render-file.ts');
 	const { files, skipped } = await readFiles(paths, flags.exclude);
-	const [file] = files;
-	if (!file || files.length + skipped.length > 1) {
+	const patches = files.filter(({ path }) => files.length > 1 && mayBePatch(path));
+	const [file, ...others] = files.filter(each => !patches.includes(each));
+	if (!file || others.length + skipped.length > 0) {
 		throw new ExpectedError((!file && skipped[0]) || t('--render needs exactly one kubeadm file.'));
 	}
-	await print(renderFile(file, flags.kubernetesVersion, flags.format));
+	await print(renderFile(file, flags.kubernetesVersion, flags.format, patches));
 	return 0;
 }
 

@@ -14,6 +14,7 @@ import { operationCommands } from './operations/index.ts';
 import { serveCommand } from './serve-command.ts';
 import { undeleteCommand } from './undelete-command.ts';
 import { runProgram } from './program.ts';
+import { upgradeCheckCommand } from './upgrade/upgrade-check-command.ts';
 import { watchCommand } from './watch-command.ts';
 
 export const allCommands = [
@@ -24,6 +25,7 @@ export const allCommands = [
 	logsCommand,
 	capiCommand,
 	lintCommand,
+	upgradeCheckCommand,
 	inspectCommand,
 	serveCommand,
 	undeleteCommand,

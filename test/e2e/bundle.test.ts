@@ -121,4 +121,15 @@ describe('A window with a support bundle @release', () => {
 		await editor(/tier:\s*1/).waitFor();
 		await window.screenshot('bundle-namespaces');
 	});
+
+	it('checks an upgrade, and names what the bundle lacks', async () => {
+		await window.runCommand('View: Close All Editors');
+		await window.runCommand('Quorum: Check Upgrade');
+		for (const hasText of ['unpacked', '1.37']) {
+			await window.page.locator('.quick-input-list .monaco-list-row', { hasText }).click({ timeout: 60_000 });
+		}
+		await webviewOf(window).locator('h1', { hasText: 'Do not upgrade to 1.37 yet' }).waitFor();
+		await webviewOf(window).locator('li', { hasText: 'Clients of removed APIs' }).waitFor({ state: 'attached' });
+		await window.screenshot('bundle-upgrade');
+	});
 });

@@ -19,7 +19,7 @@ describe('Lint Workspace', () => {
 		await activate();
 		await Promise.all(['a', 'b', 'c', 'd'].map(name => write(`${name}/kubeadm.yaml`, faulty)));
 		await write('a/kubeadm.old.yaml', faulty);
-		await write('a/template.yaml', kubeadm('{{ if .a }}\nclusterName: a\n{{ end }}'));
+		await write('a/template.yaml', kubeadm('#@ if a:\nclusterName: a\n#@ end'));
 		await workspace.getConfiguration('files').update('exclude', { '**/*.{old,bak}.yaml': true }, true);
 		// In a browser it is on, and would save the text that must stay unsaved.
 		await workspace.getConfiguration('files').update('autoSave', 'off', true);

@@ -18,6 +18,7 @@ const argumentsOf: Readonly<Record<string, readonly string[]>> = {
 	logs: ['--kubeconfig', '/dev/null'],
 	'capi describe': ['c', '--kubeconfig', '/dev/null'],
 	lint: ['/dev/null'],
+	'upgrade-check': ['--to', '1.36', '/dev/null'],
 	inspect: ['/dev/null'],
 	'live-stats': [],
 	completion: ['bash'],
@@ -78,7 +79,7 @@ const isLocal = (name: string) =>
 			'plan list',
 			'plan show',
 		],
-		...['events', 'logs', 'capi describe', 'lint', 'inspect'],
+		...['events', 'logs', 'capi describe', 'lint', 'upgrade-check', 'inspect'],
 		...['completion', 'export alerts', 'export cronjob', 'history', 'serve', 'undelete'],
 	].includes(name);
 

@@ -31,5 +31,13 @@ const splitByCluster = memoize((near: Documents) => {
 });
 
 export function fileOf({ bundle }: ConfigDocument): string {
-	return bundle.replace(/\|\d+$/, '');
+	return bundle.replace(/(?:\|\d+|#template)$/, '');
+}
+
+/** The number of folders with which two paths both begin. */
+export function countCommonFolders(one: string, other: string): number {
+	const steps = one.split(/[/\\]/);
+	const otherSteps = other.split(/[/\\]/);
+	const index = steps.findIndex((step, at) => step !== otherSteps[at]);
+	return index < 0 ? steps.length : index;
 }

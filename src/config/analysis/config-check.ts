@@ -2,7 +2,7 @@ import { memoize } from '../../base/memoize.ts';
 import { check, type Check } from '../../engine/check.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import { finalAmong } from './belonging-together.ts';
-import { fieldAt, rootOf, type Site } from './config-tree.ts';
+import { fieldAt, includeBranches, rootOf, type Site } from './config-tree.ts';
 import { isIncomplete } from '../../model/doubt.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
@@ -28,12 +28,15 @@ export interface ConfigRule {
 	readonly kinds: readonly string[];
 	/** Skip documents that another tool completes, where required fields can be missing. */
 	readonly wholes?: true;
+	/** It judges each setting alone, so it also gets those that a template can leave out. */
+	readonly readsBranches?: true;
 	readonly comparesFiles?: true;
 	each(root: Site, around: Surroundings): Iterable<Outcome>;
 }
 
 /** Creates a check that judges documents one by one, like most rules for files. */
-export function configCheck({ kinds, wholes, each, ...about }: ConfigRule): Check {
+export function configCheck({ kinds, wholes, readsBranches, each: rule, ...about }: ConfigRule): Check {
+	const each: Ask = readsBranches ? (root, around) => rule(rootOf(includeBranches(root.document)), around) : rule;
 	return check({
 		...about,
 		needs: ['documents', 'targets'],
@@ -53,7 +56,7 @@ export function configCheck({ kinds, wholes, each, ...about }: ConfigRule): Chec
 					};
 					continue;
 				}
-				for (const outcome of judge(each, input)) {
+				for (const outcome of judge(each, input, readsBranches === true)) {
 					yield outcome;
 				}
 			}
@@ -131,7 +134,7 @@ class Watched implements Surroundings {
 }
 
 /** Caches the results of a rule. Rules are pure, so a result is valid until something that the rule read changes. */
-function judge(each: Ask, input: Input): readonly Outcome[] {
+function judge(each: Ask, input: Input, readsBranches: boolean): readonly Outcome[] {
 	const former = input.results.get(each);
 	if (former && isValid(former, input)) {
 		return former.outcomes;
@@ -144,7 +147,7 @@ function judge(each: Ask, input: Input): readonly Outcome[] {
 	const outcomes: Outcome[] =
 		found.length > 0 && isUnsure()
 			? [{ unknown: t('A document is not valid YAML.'), missing: ['documents'] }]
-			: found.filter(outcome => !isAboutOpenMap(outcome, input.root));
+			: found.filter(outcome => readsBranches || !isAboutOpenMap(outcome, input.root));
 	input.results.set(
 		each,
 		outcomes.length > 0 || bundle || documents ? { targets, bundle, documents, outcomes } : input.nothing,

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument, ConfigNode, ConfigScalar } from '../../model/facts.ts';
 import type { Problem, Severity, YamlPath } from '../../model/finding.ts';
 import type { Fix, PlainScalar } from '../../model/fix.ts';
@@ -30,6 +31,11 @@ export function isInsideObject(root: Site): boolean {
 export function rootOf(document: ConfigDocument): Site {
 	return { document, path: [], node: document.root };
 }
+
+/** A template as if all its conditions held. */
+export const includeBranches = memoize((document: ConfigDocument): ConfigDocument =>
+	document.withBranches ? { ...document, root: document.withBranches } : document,
+);
 
 /** The fields of a map, including duplicate keys with their index. */
 export function entriesOf(site: Site): (Site & { readonly key: string })[] {

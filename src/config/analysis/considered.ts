@@ -1,3 +1,5 @@
+import { holdsConfiguration } from './config-signs.ts';
+import { mayBePatch } from './patch-names.ts';
 import { isContainerd } from './relevance.ts';
 
 const extensions = new Set(['yaml', 'yml', 'json', 'conf', 'env', 'service', 'ini', 'toml']);
@@ -7,7 +9,7 @@ export const foldersToSkip: ReadonlySet<string> = new Set(['node_modules', '.git
 
 /** Whether the name of a file in a folder is relevant. Its type is determined by its content. */
 export function isConsidered(path: string): boolean {
-	return hasExtension(path) || isForKubelet(path) || isForUnit(path);
+	return hasExtension(path) || mayBePatch(path) || isForKubelet(path) || isForUnit(path);
 }
 
 /** Other files are only relevant if they contain pods, and TOML only if it is containerd's. */
@@ -15,7 +17,13 @@ export function isOfInterest(path: string, text: string): boolean {
 	if (/\.toml$/i.test(path)) {
 		return isContainerd(text, path);
 	}
-	return hasExtension(path) || isForUnit(path) || /^(?:kind:[ \t]*Pod[ \t]*$|[ \t]*"kind":[ \t]*"Pod")/m.test(text);
+	return (
+		hasExtension(path) ||
+		isForUnit(path) ||
+		mayBePatch(path) ||
+		holdsConfiguration(text) ||
+		/^(?:kind:[ \t]*Pod[ \t]*$|[ \t]*"kind":[ \t]*"Pod")/m.test(text)
+	);
 }
 
 function hasExtension(path: string): boolean {

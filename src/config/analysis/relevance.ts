@@ -1,3 +1,5 @@
+import { mayBePatch } from './patch-names.ts';
+
 const keywords = [
 	// Programs and API groups of their configurations.
 	'etcd|kube[-_](?:apiserver|controller[-_]manager|scheduler|proxy)|cloud-controller-manager|KUBELET_|bin/(?:kubelet|k3s|rke2)|extraArgs',
@@ -19,7 +21,11 @@ const pattern = new RegExp(keywords.join('|'), 'i');
 /** Fast test whether a YAML file is worth parsing: folders contain many others. */
 export function isRelevant(text: string, path = ''): boolean {
 	return (
-		pattern.test(text) || isContainerd(text, path) || isRancherConfig(path) || /(?:^|[/\\])hosts\.json$/.test(path)
+		pattern.test(text) ||
+		isContainerd(text, path) ||
+		isRancherConfig(path) ||
+		mayBePatch(path) ||
+		/(?:^|[/\\])hosts\.json$/.test(path)
 	);
 }
 

@@ -112,6 +112,7 @@ export { default as etcdVariableUnknown } from './etcd-flags/etcd-variable-unkno
 export { default as etcdVersionWithKnownBug } from './etcd/etcd-version-with-known-bug.ts';
 export { default as etcdWalInsideData } from './etcd/etcd-wal-inside-data.ts';
 export { default as etcdctlApiOld } from './etcd-flags/etcdctl-api-old.ts';
+export { default as evictionDefaultsLost } from './components/eviction-defaults-lost.ts';
 export { default as featureGateUnknown } from './components/feature-gate-unknown.ts';
 export { default as fieldNewerThanVersion } from './documents/field-newer-than-version.ts';
 export { default as fieldOfAnotherVersion } from './documents/field-of-another-version.ts';
@@ -137,6 +138,7 @@ export { default as kindMissing } from './documents/kind-missing.ts';
 export { default as kindPatchIgnored } from './distributions/kind-patch-ignored.ts';
 export { default as kindTwice } from './documents/kind-twice.ts';
 export { default as kubeVipKubeconfig } from './distributions/kube-vip-kubeconfig.ts';
+export { default as kubeadmPatchInvalid } from './kubeadm/kubeadm-patch-invalid.ts';
 export { default as kubernetesVersionInvalid } from './kubeadm/kubernetes-version-invalid.ts';
 export { default as kubesprayEtcdInvalid } from './distributions/kubespray-etcd-invalid.ts';
 export { default as kubesprayInventoryInvalid } from './distributions/kubespray-inventory-invalid.ts';

@@ -1,4 +1,4 @@
-import { rootOf, type Site } from '../analysis/config-tree.ts';
+import { includeBranches, rootOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
 import { parseFile, type ParsedFile } from '../parse/parse.ts';
 import type { Range, SourceFile } from '../parse/source.ts';
@@ -44,7 +44,7 @@ export function cursorIn({ path, text }: SourceFile, offset: number): Cursor | u
 
 function siteOf(configs: readonly ConfigDocument[]): Pick<Cursor, 'site' | 'role'> | undefined {
 	for (const document of configs) {
-		const found = search(rootOf(document));
+		const found = search(rootOf(includeBranches(document)));
 		if (found) {
 			return found;
 		}

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { formatControlPlanes } from '../kubeadm/render-text.ts';
 import type { RenderedControlPlane } from '../kubeadm/rendered.ts';
+import { sections } from '../kubeadm/static-pods.ts';
 import type { Range } from '../parse/index.ts';
 
 export interface Comparison {
@@ -18,11 +19,13 @@ export function formatPreview(
 	controlPlanes: readonly RenderedControlPlane[],
 	comparisons: readonly Comparison[],
 	problem?: string,
+	error?: string,
 ): string {
 	if (controlPlanes.length === 0) {
 		return comment(problem ?? '');
 	}
-	const state = problem === undefined ? t('Preview of {0}.', name) : t('This is the last valid result. {0}', problem);
+	const state =
+		problem === undefined ? (error ?? t('Preview of {0}.', name)) : t('This is the last valid result. {0}', problem);
 	// Several contexts can lead to one cluster.
 	const compared = [...Map.groupBy(comparisons, ({ changes }) => changes)].map(
 		([changes, same]) => `\n${same.map(({ title }) => comment(title)).join('')}${changes}`,
@@ -53,4 +56,31 @@ export function findLineLinks(preview: string): LineLink[] {
 		}));
 		return numbers[0] ? [{ start: offset + start, end: offset + end, line: numbers[0].line }, ...numbers] : [];
 	});
+}
+
+const components: ReadonlyMap<string, string> = new Map(
+	Object.entries(sections).map(([name, path]) => [path.split('.')[0] ?? '', name]),
+);
+
+/** The offset in a preview for a line of its file, from 1: what the line sets, or else the component of its section. */
+export function findPreviewOffset(preview: string, file: string, line: number): number | undefined {
+	const above = file.split('\n', line).reverse();
+	// The name of an argument is one line above its value.
+	const wanted = /^\s*- name:/.test(above[0] ?? '') ? [line, line + 1] : [line];
+	const link = findLineLinks(preview).find(each => wanted.includes(each.line));
+	let column = Infinity;
+	const parents = above.filter(text => {
+		const own = text.search(/[^\s]/);
+		const isParent = own >= 0 && own < column && !/^\s*[#{]/.test(text);
+		column = isParent ? own : column;
+		return isParent;
+	});
+	const [component] = parents.flatMap(text => components.get(text.trim().replace(/:.*/, '')) ?? []);
+	const head = preview.indexOf(`\nname: ${component}\n`);
+	return link?.start ?? (head < 0 ? undefined : head + 1);
+}
+
+/** The rows, from 0, that the file or a patch has set. */
+export function findChangedRows(preview: string): number[] {
+	return preview.split('\n').flatMap((row, index) => (/^[^#].* # .*\d"?$/.test(row) ? index : []));
 }

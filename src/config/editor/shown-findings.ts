@@ -1,6 +1,6 @@
 import { findingsOf } from '../../engine/report.ts';
 import type { Finding } from '../../model/finding.ts';
-import { idsOfSeveral } from '../lint/lint-together.ts';
+import { dependsOnPatches, idsOfSeveral } from '../lint/lint-together.ts';
 import { lintParsed, type LintOptions } from '../lint/lint.ts';
 import { placeAnew } from '../lint/place.ts';
 import { parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
@@ -40,7 +40,8 @@ export class ShownFindings {
 function lintFile(file: ParsedFile, { options, compared }: EditorContext): readonly Finding[] {
 	const { report, set } = lintParsed([file], options);
 	const alone = findingsOf(report);
+	const isCompared = ({ check }: Finding): boolean => idsOfSeveral.has(check) || dependsOnPatches(file, check);
 	return compared && file.problems.length === 0
-		? [...alone.filter(({ check }) => !idsOfSeveral.has(check)), ...placeAnew(compared, set)]
+		? [...alone.filter(each => !isCompared(each)), ...placeAnew(compared.filter(isCompared), set)]
 		: alone;
 }

@@ -2,8 +2,10 @@ import { parseAddress } from '../../base/formats/ip.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import { isWhole } from '../analysis/config-check.ts';
 import { fieldAt, isSet, rootOf, type Site } from '../analysis/config-tree.ts';
+import { findPatches, readPatchDirectory } from '../patches/find-patches.ts';
 import { oldestMinor } from '../schema/flags/kubernetes-flags.ts';
 import { kubernetesOf, type Target } from '../schema/targets.ts';
+import { findArgument, readExtraArgs } from './extra-args.ts';
 import { byDefault, concat, readField, unknown, type Value } from './value.ts';
 
 /** The documents that kubeadm reads together, with its defaults. */
@@ -17,9 +19,13 @@ export interface Configuration {
 	readonly isJoin: boolean;
 	/** Another program completes the documents, such as Cluster API, kind or Kustomize. */
 	readonly isPart: boolean;
-	/** False if patches can change any value, or the release is older than the model. */
+	/** False if patches that were not found can change any value, or the release is older than the model. */
 	readonly isCertain: boolean;
 	readonly patches: Value | undefined;
+	/** The documents in that folder, if it was found. */
+	readonly patchFiles: readonly ConfigDocument[] | undefined;
+	/** It makes only the etcd of one host, as in kubeadm's guide for an external cluster. */
+	readonly isOnlyEtcd: boolean;
 	readonly externalEtcd: Site | undefined;
 	readonly address: Value;
 	readonly loopback: Value;
@@ -35,13 +41,27 @@ export interface Configuration {
 	readonly dataDir: Value;
 }
 
+/** `readConfiguration` with the patches among `documents` that the bundle names. */
+export function readWithPatches(
+	bundle: readonly ConfigDocument[],
+	targets: Targets,
+	documents: readonly ConfigDocument[],
+): Configuration {
+	const owner = bundle.find(each => readPatchDirectory(each) !== undefined);
+	return readConfiguration(bundle, targets, owner && findPatches(owner, documents));
+}
+
 /** The first document of a kind: kubeadm refuses a second one. */
 export function findDocument(bundle: readonly ConfigDocument[], kind: string): Site | undefined {
 	const document = bundle.find(each => each.kind === kind);
 	return document && rootOf(document);
 }
 
-export function readConfiguration(bundle: readonly ConfigDocument[], targets: Targets): Configuration {
+export function readConfiguration(
+	bundle: readonly ConfigDocument[],
+	targets: Targets,
+	patchFiles?: readonly ConfigDocument[],
+): Configuration {
 	const cluster = findDocument(bundle, 'kubeadm/ClusterConfiguration');
 	const init = findDocument(bundle, 'kubeadm/InitConfiguration');
 	const node = init ?? findDocument(bundle, 'kubeadm/JoinConfiguration');
@@ -64,8 +84,10 @@ export function readConfiguration(bundle: readonly ConfigDocument[], targets: Ta
 		kubelet: findDocument(bundle, 'kubelet/KubeletConfiguration'),
 		isJoin: node !== init,
 		isPart,
-		isCertain: !patches && !isOld,
+		isCertain: (!patches || patchFiles !== undefined) && !isOld,
 		patches,
+		patchFiles,
+		isOnlyEtcd: isOnlyEtcd(cluster),
 		externalEtcd: isSet(external) ? external : undefined,
 		...readNode(node, init ? 'localAPIEndpoint' : 'controlPlane.localAPIEndpoint', isNodeElsewhere),
 		imageTag: readImageTag(cluster, release),
@@ -77,6 +99,14 @@ export function readConfiguration(bundle: readonly ConfigDocument[], targets: Ta
 		dnsDomain: shared('networking.dnsDomain', 'DNS domain') ?? byDefault('cluster.local'),
 		dataDir: field('etcd.local.dataDir', '/var/lib/etcd'),
 	};
+}
+
+function isOnlyEtcd(cluster: Site | undefined): boolean {
+	const flags = readExtraArgs(cluster, 'etcd.local.extraArgs');
+	const hasMore = ['apiServer', 'controlPlaneEndpoint', 'networking'].some(
+		key => cluster && isSet(fieldAt(cluster, key)),
+	);
+	return !hasMore && ['name', 'initial-cluster'].every(name => findArgument(flags, name));
 }
 
 type NodeValues = Pick<Configuration, 'address' | 'loopback' | 'bindPort' | 'nodeName'>;

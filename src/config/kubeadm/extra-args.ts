@@ -1,3 +1,4 @@
+import type { Version } from '../../base/version.ts';
 import { fieldAt, itemSites, sitesAt, type Site } from '../analysis/config-tree.ts';
 import { argumentsAt, type Setting } from '../schema/settings.ts';
 import { byDefault, canHideFields, readField, readScalar, type Value } from './value.ts';
@@ -9,10 +10,16 @@ export interface Flag {
 	readonly value: Value;
 	/** The item of `extraArgs`; missing if kubeadm sets the flag itself. */
 	readonly setting?: Setting;
+	readonly isPatched?: true;
 }
 
-/** Since this minor version, kubeadm keeps the order of `extraArgs`, and puts them after its own flags. */
-const keepsOrderSince = 32;
+/** The first patch release that does, by minor version. Source: pull requests 135400 and 135850 to 135853 of Kubernetes. */
+const keepsOrderSince: Readonly<Record<number, number>> = { 32: 12, 33: 8, 34: 4, 35: 1 };
+
+/** Whether kubeadm puts `extraArgs` after its own flags, in their order. Without an exact version, the newest patch release counts. */
+export function keepsOrder({ minor, patch }: Version, isExact: boolean): boolean {
+	return minor >= 32 && (!isExact || patch >= (keepsOrderSince[minor] ?? 0));
+}
 
 export function readExtraArgs(root: Site | undefined, path: string): Flag[] {
 	const site = root && fieldAt(root, ...path.split('.'));
@@ -44,7 +51,7 @@ export function findArgument(flags: readonly Flag[], name: string): Value | unde
 export function mergeFlags(
 	defaults: Readonly<Record<string, string | Value | undefined>>,
 	extraArgs: readonly Flag[],
-	minor: number,
+	isOrderKept: boolean,
 ): Flag[] {
 	const replaced = new Set(extraArgs.map(({ name }) => name));
 	const kept = Object.entries(defaults).flatMap(([name, value]) =>
@@ -52,7 +59,7 @@ export function mergeFlags(
 			? []
 			: [{ name, value: typeof value === 'string' ? byDefault(value) : value }],
 	);
-	return minor >= keepsOrderSince ? [...sorted(kept), ...extraArgs] : sorted([...kept, ...extraArgs]);
+	return isOrderKept ? [...sorted(kept), ...extraArgs] : sorted([...kept, ...extraArgs]);
 }
 
 function sorted(flags: readonly Flag[]): Flag[] {

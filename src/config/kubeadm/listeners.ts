@@ -1,8 +1,9 @@
 import { parseUrl } from '../../base/formats/url.ts';
 import type { Site } from '../analysis/config-tree.ts';
+import { buildPatchedPods } from '../patches/apply-patches.ts';
 import type { Configuration } from './configuration.ts';
 import { findArgument, readExtraArgs } from './extra-args.ts';
-import { buildStaticPods, type StaticPod } from './static-pods.ts';
+import { type StaticPod } from './static-pods.ts';
 import { byDefault, knownText, readField, type Value } from './value.ts';
 
 /** A port that a component opens on a control plane node. */
@@ -16,7 +17,7 @@ export interface Listener {
 }
 
 export function listListeners(configuration: Configuration): Listener[] {
-	const pods = buildStaticPods(configuration).filter(({ isOpen }) => !isOpen);
+	const pods = buildPatchedPods(configuration).filter(({ isOpen }) => !isOpen);
 	return [
 		...pods.flatMap(pod => (pod.name === 'etcd' ? listEtcdListeners(pod) : listSecurePort(pod))),
 		...listKubeletListeners(configuration),

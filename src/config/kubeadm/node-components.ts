@@ -1,4 +1,5 @@
 import type { Site } from '../analysis/config-tree.ts';
+import { applyPatches } from '../patches/apply-patches.ts';
 import { readComponents } from '../schema/read-components.ts';
 import { readRuleFields } from '../schema/rule-fields.ts';
 import type { Component, Setting } from '../schema/settings.ts';
@@ -24,6 +25,7 @@ export function completeKubelet(component: Component, configuration: Configurati
 	const settings = [kubelet, init].flatMap(each => (each ? readInEffect('kubelet', each) : []));
 	const isOpen =
 		(kubelet !== undefined && canHideFields(kubelet)) ||
+		applyPatches(configuration).some(({ target }) => target === 'kubeletconfiguration') ||
 		canHideArguments(init, 'nodeRegistration.kubeletExtraArgs') ||
 		settings.some(({ flag }) => otherFiles.includes(flag));
 	return { ...component, origin: 'kubeadm', settings, isPartial: isPart || !isCertain || isOpen };

@@ -9,7 +9,7 @@ export interface Probes {
 	/** Empty for the address of the node. */
 	readonly host: Value;
 	readonly port: Value;
-	readonly paths: { readonly startup: string; readonly liveness: string; readonly readiness?: string };
+	readonly paths: { readonly startup?: string; readonly liveness?: string; readonly readiness?: string };
 }
 
 export function etcdProbes({ loopback, release }: Configuration, own: readonly Flag[]): Probes {

@@ -1,34 +1,42 @@
 import { t } from '../../base/localize.ts';
-import type { Change, NodeChanges, RenderedComponent, RenderedControlPlane, RenderedVolume } from './rendered.ts';
+import type {
+	Change,
+	NodeChanges,
+	RenderedComponent,
+	RenderedControlPlane,
+	RenderedValue,
+	RenderedVolume,
+} from './rendered.ts';
 
 /** Comments start in this column, unless the line is longer. */
 const commentColumn = 72;
 
 /** The components as YAML, one document each. A comment names the lines that a value comes from. */
-export function formatControlPlanes(controlPlanes: readonly RenderedControlPlane[]): string {
+export function formatControlPlanes(controlPlanes: readonly RenderedControlPlane[], error?: string): string {
 	const documents = controlPlanes.flatMap(({ line, kubeadm, notes, components }) => {
 		const head = [t('Static pods that kubeadm {0} writes for the configuration at line {1}.', kubeadm, line), ...notes];
 		return components.map((each, index) => [...(index === 0 ? head.map(comment) : []), ...formatComponent(each)]);
 	});
-	return `${documents.map(lines => lines.join('\n')).join('\n---\n')}\n`;
+	const first = error === undefined ? '' : `${comment(error)}\n`;
+	return `${first}${documents.map(lines => lines.join('\n')).join('\n---\n')}\n`;
 }
 
-function formatComponent({ name, image, flags, environment, probes, volumes }: RenderedComponent): string[] {
+function formatComponent({ name, image, program, flags, environment, probes, volumes }: RenderedComponent): string[] {
 	const section = (title: string, rows: readonly string[]) => (rows.length > 0 ? [`${title}:`, ...rows] : []);
 	return [
 		`name: ${name}`,
-		row(`image: ${scalar(image.value)}`, image.lines),
+		row(`image: ${scalar(image.value)}`, image),
 		...section('command', [
-			`  - ${name}`,
-			...flags.map(flag => row(`  - ${scalar(`--${flag.name}=${flag.value}`)}`, flag.lines)),
+			program ? row(`  - ${scalar(program.value)}`, program) : `  - ${name}`,
+			...flags.map(flag => row(`  - ${scalar(`--${flag.name}=${flag.value}`)}`, flag)),
 		]),
 		...section(
 			'env',
-			environment.map(variable => row(`  - ${scalar(`${variable.name}=${variable.value}`)}`, variable.lines)),
+			environment.map(variable => row(`  - ${scalar(`${variable.name}=${variable.value}`)}`, variable)),
 		),
 		...section(
 			'probes',
-			probes.map(probe => row(`  ${probe.name}: ${scalar(probe.value)}`, probe.lines)),
+			probes.map(probe => row(`  ${probe.name}: ${scalar(probe.value)}`, probe)),
 		),
 		...section('volumes', volumes.map(formatVolume)),
 	];
@@ -36,7 +44,7 @@ function formatComponent({ name, image, flags, environment, probes, volumes }: R
 
 function formatVolume(volume: RenderedVolume): string {
 	const text = `  ${scalar(volume.name)}: ${scalar(describeVolume(volume))}`;
-	return volume.isOptional ? withComment(text, t('if the node has this folder')) : row(text, volume.lines);
+	return volume.isOptional ? withComment(text, t('if the node has this folder')) : row(text, volume);
 }
 
 /** `HOST_PATH`, or `HOST_PATH -> MOUNT_PATH` if they differ. */
@@ -59,11 +67,14 @@ function formatChange({ component, kind, name, from, to, lines }: Change): strin
 	const label = { flag: `--${name}=`, image: 'image: ', volume: `volume ${name}: ` }[kind];
 	return [
 		...(from === undefined ? [] : [comment(`  - ${component} ${label}${from}`)]),
-		...(to === undefined ? [] : [row(comment(`  + ${component} ${label}${to}`), lines)]),
+		...(to === undefined ? [] : [row(comment(`  + ${component} ${label}${to}`), { lines })]),
 	];
 }
 
-function row(text: string, lines: readonly number[]): string {
+function row(text: string, { lines, patch }: Pick<RenderedValue, 'lines' | 'patch'>): string {
+	if (patch !== undefined) {
+		return withComment(text, JSON.stringify(patch));
+	}
 	const origin = lines.length === 1 ? t('line {0}', lines.join()) : t('lines {0}', lines.join(', '));
 	return lines.length === 0 ? text : withComment(text, origin);
 }

@@ -3,22 +3,24 @@ import { isSecretName, removed, withoutKnownSecrets } from '../../base/secrets.t
 import { minorOf } from '../../base/version.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Site } from '../analysis/config-tree.ts';
+import { readFileName } from '../analysis/patch-names.ts';
 import { describeDoubt } from '../lint/cap-findings.ts';
 import { secretsOf } from '../lint/secrets.ts';
 import { positionIn } from '../parse/location.ts';
 import type { ParsedFile } from '../parse/manifest-set.ts';
+import { applyPatches, buildPatchedPods } from '../patches/apply-patches.ts';
 import { newestMinor, oldestMinor } from '../schema/flags/kubernetes-flags.ts';
-import { readConfiguration, urlWith, type Configuration } from './configuration.ts';
+import { readWithPatches, urlWith, type Configuration } from './configuration.ts';
 import type { RenderedComponent, RenderedControlPlane, RenderedValue, Rendering } from './rendered.ts';
-import { buildStaticPods, type StaticPod } from './static-pods.ts';
+import { type StaticPod } from './static-pods.ts';
 import { concat, knownText, unknown, type Value } from './value.ts';
 
-/** The control plane that kubeadm makes of a file. `targets` apply if the file has no version. */
-export function renderControlPlanes(file: ParsedFile, targets: Targets): Rendering {
+/** The control plane that kubeadm makes of a file. `targets` apply if the file has no version. Its patches are among `others`. */
+export function renderControlPlanes(file: ParsedFile, targets: Targets, others: readonly ParsedFile[] = []): Rendering {
 	const bundles = [...Map.groupBy(file.configs, ({ bundle }) => bundle).values()].filter(hasControlPlane);
 	const problem = findProblem(file, bundles);
 	return problem === undefined
-		? { controlPlanes: bundles.map(bundle => renderBundle(file, bundle, targets)) }
+		? { controlPlanes: bundles.map(bundle => renderBundle(file, bundle, targets, others)) }
 		: { problem };
 }
 
@@ -50,22 +52,46 @@ function findProblem(file: ParsedFile, bundles: readonly (readonly ConfigDocumen
 		: t('The file has no ClusterConfiguration or InitConfiguration of kubeadm.');
 }
 
-function renderBundle(file: ParsedFile, bundle: readonly ConfigDocument[], targets: Targets): RenderedControlPlane {
-	const configuration = readConfiguration(bundle, targets);
-	const { cluster, node, release, isPart, patches } = configuration;
+function renderBundle(
+	file: ParsedFile,
+	bundle: readonly ConfigDocument[],
+	targets: Targets,
+	others: readonly ParsedFile[],
+): RenderedControlPlane {
+	const configuration = readWithPatches(
+		bundle,
+		targets,
+		[file, ...others].flatMap(({ configs }) => configs),
+	);
+	const { cluster, node, release, isPart, patchFiles = [] } = configuration;
 	const [name, address] = [knownText(configuration.nodeName), knownText(configuration.address)];
 	const doubts = [cluster, node].flatMap(root => root?.document.doubts ?? []);
-	const secrets = bundle.flatMap(secretsOf);
+	const secrets = [...bundle, ...patchFiles].flatMap(secretsOf);
 	const mask = (text: string) => withoutKnownSecrets(text, secrets);
 	const lines = (sites: readonly Site[]) => findLines(file, sites);
+	const trace = (sites: readonly Site[]): Origin => {
+		const [patch] = others.flatMap(other =>
+			findLines(other, sites).map(line => `${readFileName(other.source.path)}:${line}`),
+		);
+		return { lines: lines(sites), ...(patch !== undefined && { patch }) };
+	};
+	const hasBranches = bundle.some(({ withBranches }) => withBranches);
+	const ofTemplate = hasBranches ? [t('The conditions and loops of the template are left out.')] : [];
 	return {
 		line: lines([cluster, node].flatMap(root => root ?? []))[0] ?? 1,
 		kubeadm: minorOf(release.version),
 		node: { ...(name !== undefined && { name }), ...(address !== undefined && { address }) },
-		isFinal: !isPart && !patches,
-		notes: [...new Set([...doubts.map(describeDoubt), ...listNotes(configuration)])].map(mask),
-		components: buildStaticPods(configuration).map(pod => renderPod(pod, lines, mask)),
+		isFinal: !isPart && !hasBranches && !hasUnknownPatches(configuration),
+		notes: [...new Set([...doubts.map(describeDoubt), ...ofTemplate, ...listNotes(configuration)])].map(mask),
+		components: buildPatchedPods(configuration).map(pod => renderPod(pod, trace, mask)),
 	};
+}
+
+type Origin = Pick<RenderedValue, 'lines' | 'patch'>;
+
+function hasUnknownPatches(configuration: Configuration): boolean {
+	const { patches, patchFiles } = configuration;
+	return patches !== undefined && (!patchFiles || applyPatches(configuration).some(({ result }) => !result));
 }
 
 function findLines({ source, documents }: ParsedFile, sites: readonly Site[]): number[] {
@@ -77,13 +103,13 @@ function findLines({ source, documents }: ParsedFile, sites: readonly Site[]): n
 }
 
 function renderPod(
-	{ name, image, flags, environment, probes, volumes }: StaticPod,
-	lines: (sites: readonly Site[]) => number[],
+	{ name, image, program, flags, environment, probes, volumes }: StaticPod,
+	trace: (sites: readonly Site[]) => Origin,
 	mask: (text: string) => string,
 ): RenderedComponent {
 	const render = ({ text, sites, isUnknown, onOtherNodes }: Value): RenderedValue => ({
 		value: mask(text),
-		lines: lines(sites),
+		...trace(sites),
 		...(isUnknown && { isUnknown }),
 		...(onOtherNodes !== undefined && { onOtherNodes: mask(onOtherNodes) }),
 	});
@@ -96,6 +122,7 @@ function renderPod(
 	return {
 		name,
 		image: render(image),
+		...(program && { program: render(program) }),
 		flags: flags.map(renderSetting),
 		environment: environment.map(renderSetting),
 		probes: Object.entries(probes.paths).map(([probe, path]) => ({ name: probe, ...render(concat(url, path)) })),
@@ -104,7 +131,7 @@ function renderPod(
 			hostPath: mask(hostPath.text),
 			mountPath: mask(mountPath.text),
 			...rest,
-			lines: lines(site ? [site] : hostPath.sites),
+			...trace(site ? [site] : hostPath.sites),
 		})),
 	};
 }
@@ -114,7 +141,8 @@ export function isSecretValue(name: string, value: string): boolean {
 	return isSecretName(name) && !['true', 'false', ''].includes(value);
 }
 
-function listNotes({ release, isPart, patches, externalEtcd }: Configuration): string[] {
+function listNotes(configuration: Configuration): string[] {
+	const { release, isPart, patches, externalEtcd } = configuration;
 	const { version, source } = release;
 	const isInTables = version.major === 1 && version.minor >= oldestMinor && version.minor <= newestMinor;
 	return [
@@ -128,6 +156,7 @@ function listNotes({ release, isPart, patches, externalEtcd }: Configuration): s
 			),
 		isPart && t('Another program completes this configuration, and can add or change any value.'),
 		patches &&
+			hasUnknownPatches(configuration) &&
 			t('kubeadm then applies the patches in {0}. They are not shown, and can change any value.', patches.text),
 		externalEtcd && t('etcd is external, so kubeadm writes no manifest for it.'),
 		t('Values in angle brackets are known only when kubeadm runs. It also passes on its own proxy variables.'),

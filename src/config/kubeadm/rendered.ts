@@ -4,6 +4,8 @@ export interface RenderedValue {
 	readonly value: string;
 	/** The 1-based lines that it comes from; empty for a default. */
 	readonly lines: readonly number[];
+	/** `FILE:LINE` of the patch that sets it. */
+	readonly patch?: string;
 	readonly isUnknown?: true;
 	/** The value on the other control plane nodes, if it is made from a setting of one node. */
 	readonly onOtherNodes?: string;
@@ -20,12 +22,15 @@ export interface RenderedVolume {
 	readonly isReadOnly: boolean;
 	/** Mounted only if the node has this folder. */
 	readonly isOptional?: true;
+	readonly patch?: string;
 	readonly lines: readonly number[];
 }
 
 export interface RenderedComponent {
 	readonly name: string;
 	readonly image: RenderedValue;
+	/** The first word of the command, if a patch has replaced it. */
+	readonly program?: RenderedValue;
 	/** In the order of the command line. */
 	readonly flags: readonly RenderedSetting[];
 	readonly environment: readonly RenderedSetting[];
@@ -41,7 +46,7 @@ export interface RenderedControlPlane {
 	readonly kubeadm: string;
 	/** The node that the file is for, as far as the file says. */
 	readonly node: { readonly name?: string; readonly address?: string };
-	/** False if patches or another program can change any value. */
+	/** False if unknown patches or another program can change any value. */
 	readonly isFinal: boolean;
 	/** Sentences on what is assumed or not known. */
 	readonly notes: readonly string[];

@@ -4,15 +4,17 @@ import { etcdTagFor } from '../schema/kubernetes-versions.ts';
 import type { Configuration } from './configuration.ts';
 import { apiServerFlags, controllerManagerFlags, etcdFlags, schedulerFlags } from './default-flags.ts';
 import type { DefaultFlags } from './default-flags.ts';
-import { canHideArguments, compareTexts, mergeFlags, readExtraArgs, type Flag } from './extra-args.ts';
+import { canHideArguments, compareTexts, keepsOrder, mergeFlags, readExtraArgs, type Flag } from './extra-args.ts';
 import { apiServerProbes, controllerManagerProbes, etcdProbes, schedulerProbes, type Probes } from './probes.ts';
 import { concat, readField, unknown, type Value } from './value.ts';
 import { apiServerVolumes, controllerManagerVolumes, etcdVolumes, schedulerVolumes, type Volume } from './volumes.ts';
 
-/** A manifest that kubeadm writes, before patches. */
+/** A manifest that kubeadm writes. */
 export interface StaticPod {
 	readonly name: string;
 	readonly image: Value;
+	/** The first word of its command, if a patch has replaced it. */
+	readonly program?: Value;
 	/** In the order of the command line. */
 	readonly flags: readonly Flag[];
 	/** A placeholder can stand for further flags, and replace those of kubeadm. */
@@ -32,7 +34,7 @@ export const sections = {
 
 type Name = keyof typeof sections;
 
-/** The static pods of a control plane node; without etcd if that is external. */
+/** The static pods of a control plane node before patches; without etcd if that is external. */
 export const buildStaticPods = memoize((configuration: Configuration): readonly StaticPod[] => {
 	const { cluster, release, imageRepository, imageTag } = configuration;
 	const extraArgs = (name: Name) => readExtraArgs(cluster, `${sections[name]}.extraArgs`);
@@ -41,7 +43,7 @@ export const buildStaticPods = memoize((configuration: Configuration): readonly 
 	const pod = (name: Name, defaults: DefaultFlags, own: readonly Flag[]) => ({
 		name,
 		image: concat(imageRepository, `/${name}:`, imageTag),
-		flags: mergeFlags(defaults, own, release.version.minor),
+		flags: mergeFlags(defaults, own, keepsOrder(release.version, imageTag.isUnknown !== true)),
 		isOpen: canHideArguments(cluster, `${sections[name]}.extraArgs`),
 		environment: readEnvironment(configuration, name),
 	});

@@ -1,4 +1,6 @@
 import { parseSubnet, type Subnet } from '../../base/formats/ip.ts';
+import { isPlaceholder } from '../../base/placeholder.ts';
+import { removed } from '../../base/secrets.ts';
 import { fieldAt, isOpaque, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
 
 /** A value that kubeadm writes, and where it comes from. */
@@ -96,4 +98,22 @@ export function cleanPath(path: string): string {
 		}
 	}
 	return isAbsolute ? `/${steps.join('/')}` : steps.join('/') || '.';
+}
+
+/** Whether a running value fits the known parts of a rendered one. */
+export function canBe(rendered: string, running: string): boolean {
+	const [first = '', ...rest] = rendered.split(/<[^<>]*>/);
+	if ([first, ...rest].some(isPlaceholder) || rendered.includes(removed) || running.includes(removed)) {
+		return true;
+	}
+	const last = rest.pop();
+	if (last === undefined || !running.startsWith(first)) {
+		return running === rendered;
+	}
+	let end = first.length;
+	for (const part of rest) {
+		const start = running.indexOf(part, end);
+		end = start < 0 ? Infinity : start + part.length;
+	}
+	return end <= running.length - last.length && running.endsWith(last);
 }

@@ -9,6 +9,7 @@ import { targetsOf } from '../analysis/config-check.ts';
 import { rootOf, textAt } from '../analysis/config-tree.ts';
 import { checksOfSeveral, configChecks } from '../checks/index.ts';
 import { applyEdits, parseFile, type ParsedFile } from '../parse/index.ts';
+import { isPatchLike } from '../patches/find-patches.ts';
 import { secretsOf } from './secrets.ts';
 
 /** What a change is judged with. */
@@ -94,7 +95,10 @@ export function nearestFiles(file: ParsedFile, files: readonly ParsedFile[]): Pa
 		return length;
 	};
 	return files
-		.filter(({ source, configs }) => source.path !== path && configs.some(({ kind }) => !kind.startsWith('other/')))
+		.filter(
+			({ source, configs }) =>
+				source.path !== path && configs.some(each => !each.kind.startsWith('other/') || isPatchLike(each)),
+		)
 		.map(other => ({ other, length: common(other.source.path) }))
 		.sort((a, b) => b.length - a.length)
 		.slice(0, maxOthers)

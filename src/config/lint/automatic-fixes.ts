@@ -4,9 +4,10 @@ import type { ConfigDocument, ConfigNode, Targets } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
 import { targetsOf, type Surroundings } from '../analysis/config-check.ts';
-import { rootOf } from '../analysis/config-tree.ts';
+import { rootOf, skippedKind } from '../analysis/config-tree.ts';
 import { hasOpenVersion } from '../analysis/kubernetes-in.ts';
 import type { ParsedFile } from '../parse/index.ts';
+import { isPatchLike } from '../patches/find-patches.ts';
 import { componentsOf } from '../schema/components.ts';
 import { gapOf, schemaGapOf } from '../schema/coverage.ts';
 import { newestMinor } from '../schema/flags/kubernetes-flags.ts';
@@ -49,7 +50,14 @@ function isAutomatic(
 	documents: readonly ConfigDocument[],
 	targets: Targets,
 ): boolean {
-	if (!automatic || document.isPart || document.doubts || isTemplate(file) || hasAnchors(file)) {
+	if (
+		!automatic ||
+		document.isPart ||
+		document.doubts ||
+		isPatchLike(document) ||
+		isTemplate(file) ||
+		hasAnchors(file)
+	) {
 		return false;
 	}
 	if (automatic.releaseOf === undefined) {
@@ -65,7 +73,10 @@ const bundlesIn = memoize(({ configs }: ParsedFile) => Map.groupBy(configs, ({ b
 /** Whether another tool changes the file before its program reads it. */
 const isTemplate = memoize(
 	({ configs, problems }: ParsedFile): boolean =>
-		problems.some(({ kind }) => kind === 'template') || configs.some(document => hasPlaceholder(document.root)),
+		problems.some(({ kind }) => kind === 'template') ||
+		configs.some(
+			({ kind, root, withBranches }) => kind === skippedKind || withBranches !== undefined || hasPlaceholder(root),
+		),
 );
 
 /** Also true for directives of a patch, such as `$patch`. */

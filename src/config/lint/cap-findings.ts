@@ -12,10 +12,17 @@ export function capFinding(finding: Finding, document: ConfigDocument | undefine
 	return doubt ? { ...finding, severity: 'info', message: `${finding.message} ${describeDoubt(doubt)}` } : finding;
 }
 
-function appliesTo(doubt: Doubt, { anchor }: Finding): boolean {
+function appliesTo(doubt: Doubt, { anchor, check }: Finding): boolean {
+	if (doubt.sign === 'template' && check === 'config/unknown-field') {
+		return false;
+	}
+	// Such a patch is judged by its result.
+	if (doubt.sign === 'kubeadm-patch') {
+		return false;
+	}
 	// The tool that merges a patch also needs valid YAML.
 	if (anchor?.kind === 'syntax') {
-		return !isIncomplete(doubt) && doubt.sign !== 'foreign-image';
+		return doubt.sign === 'example' || (!isIncomplete(doubt) && doubt.sign !== 'foreign-image');
 	}
 	return !doubt.within || (anchor?.kind === 'field' && doubt.within.every((step, at) => anchor.path[at] === step));
 }
@@ -42,6 +49,8 @@ export function describeDoubt({ sign, evidence }: Doubt): string {
 			);
 		case 'notes':
 			return t('This may not apply: the file has a command ("{0}"), like notes or a script.', evidence);
+		case 'example':
+			return t('This may not apply: the text is an example in a document.');
 		case 'test-data':
 			return t('This may not apply: the file is in a folder "{0}", like the input of a test.', evidence);
 		case 'foreign-image':

@@ -1,4 +1,7 @@
+import { mayBePatch } from '../analysis/patch-names.ts';
+import { cleanPath } from '../kubeadm/value.ts';
 import { readCertificateFiles } from '../node/certificate-files.ts';
+import { findPatchFolders } from '../node/patches-beside.ts';
 import { maxFileBytes, readWorkspace, type WorkspaceFiles } from '../node/workspace.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { configChecks } from '../checks/index.ts';
@@ -19,12 +22,18 @@ export { withinMemory } from '../parse/index.ts';
 export { targetVersion } from './target-version.ts';
 
 /** Reads the files in some paths, and lists those that were skipped. Throws `ExpectedError` for a missing path. */
-export function readLintFiles(
+export async function readLintFiles(
 	paths: readonly string[],
 	signal: AbortSignal,
 	excluded: readonly string[] = [],
+	keeps?: (text: string, path: string) => boolean,
 ): Promise<WorkspaceFiles> {
-	return readWorkspace(paths, signal, maxFileBytes.lint, excluded);
+	const read = await readWorkspace(paths, signal, maxFileBytes.lint, excluded, keeps);
+	// A file that is named alone is judged with its patches, as in a run on its folder.
+	const folders = await findPatchFolders(read.files.filter(({ path }) => paths.includes(path)));
+	const beside = await readWorkspace(folders, signal, maxFileBytes.lint, excluded, (_text, path) => mayBePatch(path));
+	const known = new Set(read.files.map(({ path }) => cleanPath(path)));
+	return { ...read, files: [...read.files, ...beside.files.filter(({ path }) => !known.has(cleanPath(path)))] };
 }
 
 /** Lints files, and the certificates that they refer to if they are in the same paths. */

@@ -2,8 +2,9 @@ import { checksOfSeveral } from '../checks/index.ts';
 import { diagnose, findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import { configDocumentsOf, manifestSetOf, type ParsedFile } from '../parse/index.ts';
+import { isPatchLike, readPatchDirectory } from '../patches/find-patches.ts';
 import { processKinds } from '../schema/components.ts';
-import { weighFindings, type LintOptions } from './lint.ts';
+import { lintParsed, weighFindings, type LintOptions } from './lint.ts';
 import { placeAnew } from './place.ts';
 import { secretsOf } from './secrets.ts';
 
@@ -12,17 +13,34 @@ export const idsOfSeveral: ReadonlySet<string> = new Set(checksOfSeveral.map(({ 
 
 /** Fast test whether one of those rules can apply to a file. */
 export function isHeldAgainstOthers(file: ParsedFile): boolean {
-	return file.configs.some(
-		({ kind }) =>
-			[
-				...processKinds,
-				'kubeadm/ClusterConfiguration',
-				'k3s',
-				'kubelet/KubeletConfiguration',
-				'pod',
-				'containerd',
-			].includes(kind) || kind.startsWith('cluster-api/'),
+	return (
+		involvesPatches(file) ||
+		file.configs.some(
+			({ kind }) =>
+				[
+					...processKinds,
+					'kubeadm/ClusterConfiguration',
+					'k3s',
+					'kubelet/KubeletConfiguration',
+					'pod',
+					'containerd',
+				].includes(kind) || kind.startsWith('cluster-api/'),
+		)
 	);
+}
+
+/** Whether any rule can judge a file differently with others: it is a patch of kubeadm, or names some. */
+export function involvesPatches({ configs }: ParsedFile): boolean {
+	return configs.some(each => isPatchLike(each) || readPatchDirectory(each) !== undefined);
+}
+
+/** The rules that read the pods of the model. */
+const ofModel =
+	/flags-conflict|flag-twice|unmounted|static-pod-|port-used|ranges-differ|breaks-kubeadm|subnet|cluster-dns|\/(?:apiserver-)?etcd-/;
+
+/** Whether a rule needs other files for this one, because of patches. */
+export function dependsOnPatches(file: ParsedFile, check: string): boolean {
+	return file.configs.some(isPatchLike) || (ofModel.test(check) && involvesPatches(file));
 }
 
 /** Compares files rule by rule, so that other work can run in between. Omits suppressed findings. */
@@ -36,5 +54,11 @@ export function* lintTogether(
 	for (const check of checksOfSeveral) {
 		const report = diagnose([check], { facts, gaps: {} }, settings, about);
 		yield placeAnew(findingsOf(weighFindings(report, set)), set);
+	}
+	const patched = files.filter(involvesPatches);
+	if (patched.length > 0) {
+		yield findingsOf(lintParsed(patched, { settings, targets, now }).report).filter(
+			({ check }) => !idsOfSeveral.has(check),
+		);
 	}
 }

@@ -1,7 +1,10 @@
+import { forFrontEnd } from '../../base/front-end.ts';
+import { minorOf, parseVersion } from '../../base/version.ts';
+import { kubernetesIn } from '../analysis/kubernetes-in.ts';
 import { configChecks } from '../checks/index.ts';
 import type { CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
-import type { CertificateFile, Facts, Targets } from '../../model/facts.ts';
+import type { CertificateFile, ConfigDocument, Facts, Targets } from '../../model/facts.ts';
 import { severities, type Finding, type Verdict } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import {
@@ -19,6 +22,7 @@ import { findHome } from './document-homes.ts';
 import { withoutFollowUps } from './follow-ups.ts';
 import { withFormerSeverities } from './former-severities.ts';
 import { onceInFile } from './once-in-file.ts';
+import { withPatchFindings } from './patch-findings.ts';
 import { lintedWorkspace, placeInWorkspace, uncheckedFilesOf } from './place.ts';
 import { secretsOf, withoutDocumentSecrets } from './secrets.ts';
 
@@ -62,19 +66,44 @@ export function lintParsed(
 	const isUnreadable = skipped.length > 0 || problemsOf(set).some(({ kind }) => kind === 'unreadable');
 	const uncheckedFiles = uncheckedFilesOf(set, skipped);
 	const notes = isNothing && uncheckedFiles.length === 0 ? [t('No control plane configuration files found.')] : [];
-	const about = { name: '', takenAt: options.now, notes, secrets: () => facts.documents.flatMap(secretsOf) };
+	const about = {
+		name: '',
+		takenAt: options.now,
+		notes: [...notes, ...noteOwnVersions(facts.documents, targets)],
+		secrets: () => facts.documents.flatMap(secretsOf),
+	};
 	const judged = withoutFollowUps(
 		diagnose(configChecks, { facts, gaps: {} }, options.settings, about),
 		facts,
 		options.settings,
 	);
-	const decided = withDecidedFixes(judged, files, facts.documents, targets);
+	const patched = withPatchFindings(judged, facts.documents, targets, options.settings);
+	const decided = withDecidedFixes(patched, files, facts.documents, targets);
 	const report = withoutDocumentSecrets(withFormerSeverities(decided, options.settings), facts.documents);
 	const placed = placeInWorkspace(
 		isNothing ? withoutPassed(report, isUnreadable) : weighFindings(report, set),
 		lintedWorkspace(set, skipped),
 	);
 	return { report: uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed, facts, set, isUnreadable };
+}
+
+function noteOwnVersions(documents: readonly ConfigDocument[], { kubernetes = '' }: Targets): string[] {
+	const given = parseVersion(kubernetes);
+	const isOther = given && documents.some(each => (kubernetesIn(each)?.minor ?? given.minor) < given.minor);
+	return isOther
+		? [
+				forFrontEnd({
+					commandLine: t(
+						'Files with a version of their own were checked for that version. To check them for {0}, run `quorum upgrade-check`.',
+						minorOf(given),
+					),
+					editor: t(
+						'Files with a version of their own were checked for that version. To check them for {0}, run Check Upgrade.',
+						minorOf(given),
+					),
+				}),
+			]
+		: [];
 }
 
 /** What rules cannot know from one document: whether its findings are certain, and whether the file already has them. */

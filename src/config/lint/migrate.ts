@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { defaultSettings } from '../../engine/check.ts';
-import { targetsOf } from '../analysis/config-check.ts';
+import { isWhole, targetsOf } from '../analysis/config-check.ts';
 import { configDocumentsOf, editsOf, parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
 import { migrationOf, newestApi, type Migration } from '../schema/kubeadm-migration.ts';
 import { kubeadmApis } from '../schema/kubernetes-versions.ts';
@@ -77,7 +77,9 @@ function migrate(file: ParsedFile, migration: Migration, context: ChangeContext)
 	if ('refusal' in migration) {
 		return migration.refusal;
 	}
-	const edits = editsOf({ title: '', edits: migration.edits }, file);
+	// The lines that are not in the document would keep the old format.
+	const isIncomplete = file.configs.some(document => document.withBranches ?? (file.embedded && !isWhole(document)));
+	const edits = isIncomplete ? undefined : editsOf({ title: '', edits: migration.edits }, file);
 	if (!edits) {
 		return t('This file cannot be migrated without losing content.');
 	}

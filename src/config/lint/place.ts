@@ -155,6 +155,12 @@ function noteOf({ path, kind, line, reason }: FileProblem): string {
 	if (kind === 'template') {
 		return t('{0} is a template. Render it, and check the result.', path);
 	}
+	if (kind === 'embedded') {
+		return t(
+			'{0} looks like a kubeadm configuration, but was not checked. Check the file that results from it.',
+			`${path}:${line ?? 1}`,
+		);
+	}
 	if (kind === 'withheld') {
 		return t('Cannot read file {0}: {1}', path, reason ?? '');
 	}

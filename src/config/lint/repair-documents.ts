@@ -93,7 +93,11 @@ function applyEdit(edit: FixEdit, change: Change): void {
 }
 
 /** Copies a tree with one changed node. Missing maps on the path are created. */
-function changeNode(node: ConfigNode, [step, ...rest]: YamlPath, to: (node: ConfigNode) => ConfigNode): ConfigNode {
+export function changeNode(
+	node: ConfigNode,
+	[step, ...rest]: YamlPath,
+	to: (node: ConfigNode) => ConfigNode,
+): ConfigNode {
 	if (step === undefined) {
 		return to(node);
 	}

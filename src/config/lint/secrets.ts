@@ -25,7 +25,9 @@ export function withoutDocumentSecrets(report: Report, documents: readonly Confi
 }
 
 /** Cached, because an edit changes only one document. */
-export const secretsOf = memoize(({ root }: ConfigDocument): readonly string[] => [...new Set(secretsIn(root))]);
+export const secretsOf = memoize(({ root, withBranches = root }: ConfigDocument): readonly string[] => [
+	...new Set(secretsIn(withBranches)),
+]);
 
 function* secretsIn(node: ConfigNode): Generator<string> {
 	if (node.kind === 'map') {

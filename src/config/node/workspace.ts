@@ -1,5 +1,6 @@
 import { lstat, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
+import { finish } from '../../base/node/yielding.ts';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
 import { isRelevant } from '../analysis/relevance.ts';
 import { mayStartConfiguration } from '../analysis/size.ts';
@@ -13,6 +14,7 @@ import { resolveLink, walkFolder } from '../../base/node/walk-folder.ts';
 import type { SourceFile } from '../parse/index.ts';
 import { isPacked, whyWithheld } from '../../base/packed-form.ts';
 import { kustomizationNames } from '../parse/kustomizations.ts';
+import { selectByContent } from './by-content.ts';
 import { isExcluded } from './exclusion.ts';
 import { withSurroundings } from './surroundings.ts';
 
@@ -31,7 +33,7 @@ export interface WorkspaceFiles {
 }
 
 /**
- * Reads the files that the user specified, with any name, and those in specified folders by extension. Links to folders
+ * Reads the files that the user specified, with any name, and those in specified folders by extension, for lint also by content. Links to folders
  * are not followed. `excluded` has patterns of paths to leave out. Throws `ExpectedError` for a path that cannot be read.
  */
 export async function readWorkspace(
@@ -43,7 +45,7 @@ export async function readWorkspace(
 ): Promise<WorkspaceFiles> {
 	const found = new Map<string, Found>();
 	for (const path of paths.filter(each => !isExcluded(excluded, each))) {
-		for (const file of await filesOf(path, excluded, signal)) {
+		for (const file of await filesOf(path, excluded, signal, maxBytes === maxFileBytes.lint)) {
 			const known = found.get(resolve(file.path));
 			found.set(resolve(file.path), known && file.within !== undefined ? known : file);
 			refuseTooMany(found.size, path);
@@ -64,7 +66,12 @@ interface Found {
 	readonly isLink?: boolean;
 }
 
-async function filesOf(path: string, excluded: readonly string[], signal: AbortSignal): Promise<Found[]> {
+async function filesOf(
+	path: string,
+	excluded: readonly string[],
+	signal: AbortSignal,
+	byContent: boolean,
+): Promise<Found[]> {
 	const about = await stat(path).catch((error: unknown) => {
 		throw new ExpectedError(t('Cannot read path {0}: {1}', path, messageOf(error)));
 	});
@@ -72,13 +79,17 @@ async function filesOf(path: string, excluded: readonly string[], signal: AbortS
 		return [{ path }];
 	}
 	const files: Found[] = [];
+	const others: string[] = [];
 	const skips = (below: string): boolean => foldersToSkip.has(basename(below)) || isExcluded(excluded, below, path);
 	for await (const file of walkFolder(path, { signal, skips })) {
 		if (isConsidered(file.path) || compressedYaml.test(file.path)) {
 			refuseTooMany(files.push({ path: file.path, within: path, isLink: file.entry.isSymbolicLink() }), path);
+		} else if (byContent && file.entry.isFile()) {
+			others.push(file.path);
 		}
 	}
-	return files;
+	const selected = await finish(selectByContent(others), signal, 1);
+	return [...files, ...selected.map(each => ({ path: each, within: path }))];
 }
 
 function refuseTooMany(count: number, path: string): void {

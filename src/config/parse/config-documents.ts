@@ -1,6 +1,9 @@
+import { nearest } from '../../base/nearest.ts';
 import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
 import { rootOf } from '../analysis/config-tree.ts';
+import { hasPatchType, mayBePatch } from '../analysis/patch-names.ts';
 import { readComponents } from '../schema/read-components.ts';
+import { isConditional } from './embedded/parse-template.ts';
 import type { ManifestSet } from './manifest-set.ts';
 import type { Range } from './source.ts';
 import { configNodeOf } from './config-node.ts';
@@ -44,7 +47,7 @@ export function configDocumentOf(
 	root: YamlValue,
 	{ bundle, folder, errors, part, isOursByText, isInInvalid }: Standing,
 ): ConfigDocument {
-	const name = root.get('kind')?.text() ?? (isListedPod(root) ? 'Pod' : '');
+	const name = readKindName(root, folder);
 	const apiVersion = readApiVersion(root, name);
 	const document = (kind: string, node: ConfigNode): ConfigDocument => ({
 		id,
@@ -53,6 +56,8 @@ export function configDocumentOf(
 		apiVersion: part?.kind === undefined ? apiVersion : '',
 		bundle,
 		root: node,
+		...(root.source.hasBranches &&
+			!kind.startsWith('other/') && { withBranches: configNodeOf(root.source, root.node, true) }),
 		errors,
 		folder,
 		...(kind === 'k3s' && distributionOf(root, folder)),
@@ -69,11 +74,28 @@ export function configDocumentOf(
 	}
 	const byPath = apiVersion === '' && isRancherConfig(id) && root.entries().length > 0 ? 'k3s' : undefined;
 	const kind = part?.kind ?? byPath ?? recognize(root, apiVersion || meantVersion(root), name);
-	if (isOursByText && kind.startsWith('other/')) {
+	if (!kind.startsWith('other/')) {
+		return document(kind, configNodeOf(root.source, root.node));
+	}
+	const path = id.replace(/#\d+$/, '');
+	if (isOursByText) {
 		return document('invalid', { kind: 'map', entries: [] });
 	}
-	const isJudged = !kind.startsWith('other/') || apiVersion === '' || part !== undefined;
-	return document(kind, isJudged ? configNodeOf(root.source, root.node) : { kind: 'map', entries: [] });
+	const isJudged = apiVersion === '' || part !== undefined || mayBePatch(path);
+	return document(
+		hasPatchType(path) ? 'kubeadm-patch' : kind,
+		isJudged ? configNodeOf(root.source, root.node) : { kind: 'map', entries: [] },
+	);
+}
+
+/** In the folder of a kubelet, a misspelled kind must not switch the rules off. */
+function readKindName(root: YamlValue, folder: string): string {
+	const written = root.get('kind')?.text();
+	const isMeant =
+		folder.endsWith('manifests') &&
+		root.at('spec', 'containers') !== undefined &&
+		nearest(written ?? '', ['Pod'], 2) !== undefined;
+	return isMeant || (written === undefined && isListedPod(root)) ? 'Pod' : (written ?? '');
 }
 
 /** An API server leaves out the kind of the items in a list. */
@@ -84,7 +106,8 @@ function isListedPod(root: YamlValue): boolean {
 /** The API version that is meant, also if it is misspelled. */
 function readApiVersion(root: YamlValue, kindName: string): string {
 	const written = root.get('apiVersion')?.text() ?? misspeltVersion(root) ?? '';
-	return findMeantApi(written, kindName) ?? written;
+	const meant = findMeantApi(written, kindName) ?? written;
+	return isConditional(root.get('apiVersion')?.key) ? meant.replace(/\/.*/, '/<version>') : meant;
 }
 
 /** Both use the same format in different folders; some settings exist only in one of them. */
@@ -136,7 +159,8 @@ export function emptyPieces(text: string): Range[] {
 		} else {
 			// A separator at the start of the file belongs to the next document.
 			held.push(range);
-			hasContent ||= !isSeparator && !/^[\s\uFEFF]*(?:#|%|\.\.\.$|$)/.test(line);
+			// Ansible removes the line with its options.
+			hasContent ||= !isSeparator && !/^[\s\uFEFF]*(?:#(?!jinja2:)|%|\.\.\.$|$)/.test(line);
 		}
 		last = isSeparator ? range : last;
 		if (hasContent) {

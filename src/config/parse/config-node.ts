@@ -2,6 +2,7 @@ import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar } from 'yaml'
 import type { ConfigEntry, ConfigNode, ConfigScalar } from '../../model/facts.ts';
 import { plainScalarType } from '../analysis/go-scalar.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
+import { isConditional } from './embedded/parse-template.ts';
 import { isOpenCollection } from './placeholders.ts';
 import type { YamlSource } from './yaml/yaml-value.ts';
 
@@ -12,8 +13,9 @@ const deepest = 100;
 const opaque: ConfigScalar = { kind: 'scalar', type: 'string', text: '', opaque: true };
 const nothing: ConfigScalar = { kind: 'scalar', type: 'null', text: '' };
 
-/** Converts a YAML node to data, with the order of the file and duplicate keys. */
-export function configNodeOf(source: YamlSource, root: unknown): ConfigNode {
+/** Converts a YAML node to data, with the order of the file and duplicate keys. What a template can leave out is unknown, unless `withBranches`. */
+export function configNodeOf(source: YamlSource, root: unknown, withBranches = false): ConfigNode {
+	const isLeftOut = (node: unknown): boolean => source.hasBranches === true && !withBranches && isConditional(node);
 	let left = maxNodes;
 	const build = (written: unknown, depth: number): ConfigNode => {
 		const node = source.anchors.follow(written);
@@ -22,16 +24,20 @@ export function configNodeOf(source: YamlSource, root: unknown): ConfigNode {
 			return opaque;
 		}
 		if (isScalar(node)) {
-			return scalarOf(node);
+			return isLeftOut(node) ? opaque : scalarOf(node);
 		}
 		if (isSeq(node)) {
-			const items = node.items.map(item => build(item, depth + 1));
+			const items = node.items.map(item => (isLeftOut(item) ? opaque : build(item, depth + 1)));
 			return { kind: 'list', items: isOpenCollection(node) ? [...items, opaque] : items };
 		}
 		if (!isMap(node)) {
 			return nothing;
 		}
-		const known = node.items.filter(({ key }) => !isUnknownKey(key, source.text));
+		const pairs = withBranches ? [...new Map(node.items.map(pair => [keyText(pair), pair])).values()] : node.items;
+		const known = pairs.filter(({ key }) => !isUnknownKey(key, source.text) && !isLeftOut(key));
+		if (known.length === 0 && isLeftOut(pairs[0]?.key)) {
+			return opaque;
+		}
 		const isOpen = known.length < node.items.length || isOpenCollection(node);
 		return { kind: 'map', entries: withVariableName(entriesOf(known, depth)), ...(isOpen && { isOpen }) };
 	};

@@ -1,5 +1,6 @@
 import type { ConfigDocument, ConfigNode, DocumentId } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
+import type { EmbeddedText } from './embedded/embedded-texts.ts';
 import type { FileProblem, Range, SourceFile } from './source.ts';
 import type { Description } from './description.ts';
 import type { TextField } from './text-field.ts';
@@ -24,6 +25,8 @@ export interface Reading {
 	readonly descriptions: readonly Description[];
 	readonly configs: readonly ConfigDocument[];
 	readonly problems: readonly FileProblem[];
+	/** Set if the file has another language, and only these texts in it were read. */
+	readonly embedded?: readonly EmbeddedText[];
 }
 
 export const nothingRead: Reading = { documents: [], descriptions: [], configs: [], problems: [] };

@@ -2,16 +2,19 @@ import { memoize } from '../../base/memoize.ts';
 import type { Doubt } from '../../model/doubt.ts';
 import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
 import { fieldAt, isOpaque, rootOf } from '../analysis/config-tree.ts';
+import { hasPatchType, readFileName } from '../analysis/patch-names.ts';
 import { findForeignImage } from '../schema/foreign-image.ts';
 import { readComponents } from '../schema/read-components.ts';
+import type { Reading } from './document.ts';
 import type { SourceFile } from './source.ts';
 
 /** Decides for each document of a file whether its program reads exactly this text, and adds the signs against that. */
-export function addDoubts(source: SourceFile, documents: readonly ConfigDocument[]): readonly ConfigDocument[] {
+export function addDoubts(source: SourceFile, { configs: documents, embedded }: Reading): readonly ConfigDocument[] {
 	const ofFile =
 		source.doubt ??
 		findInName(source) ??
-		findInCommands(source, documents) ??
+		findInManual(source, embedded) ??
+		(embedded ? undefined : findInCommands(source, documents)) ??
 		findInLineEnds(source, documents) ??
 		documents.filter(canShowSigns).map(findMerging).find(Boolean);
 	return documents.map(document => {
@@ -35,13 +38,14 @@ function copyWith(document: ConfigDocument, doubts: readonly Doubt[]): ConfigDoc
 	return copy;
 }
 
-/** `target[suffix]+patchtype.extension`, in the folder that `patches.directory` of kubeadm names. */
-const kubeadmPatch =
-	/(?:^|[/\\])((?:etcd|kube-(?:apiserver|controller-manager|scheduler)|kubeletconfiguration)[^/\\]*\+(?:strategic|merge)\.(?:yaml|json))$/;
-
 function findInName({ path }: SourceFile): Doubt | undefined {
-	const name = kubeadmPatch.exec(path.replaceAll('%2B', '+'))?.[1];
-	return name === undefined ? undefined : { sign: 'kubeadm-patch', evidence: name };
+	return hasPatchType(path) ? { sign: 'kubeadm-patch', evidence: readFileName(path) } : undefined;
+}
+
+function findInManual({ path, text }: SourceFile, embedded: Reading['embedded']): Doubt | undefined {
+	const isManual =
+		/\.(?:mdx?|markdown|rst|adoc|org|html?)$/i.test(path) || (embedded && /^\s{0,20}(?:```|~~~)/m.test(text));
+	return isManual ? { sign: 'example', evidence: '' } : undefined;
 }
 
 /** `test` is also the name of a real cluster beside `prod`, as in `test/kubeadm.yaml` and `clusters/test/etcd/etcd.yaml`. */
@@ -55,7 +59,8 @@ export function findInFolders(below: string, text: string): Doubt | undefined {
 		return { sign: 'test-data', evidence: folder };
 	}
 	// With variables, it is known which values a tool replaces.
-	const templates = /\$\{|\{\{|\{%|<%/.test(text) ? undefined : /(?:^|\/)(templates?)\//.exec(below)?.[1];
+	const isKnown = /[$%]\{|\{\{|\{%|<%/.test(text) || /\.(?:j2|jinja2?|tftpl|erb)$/.test(below);
+	const templates = isKnown ? undefined : /(?:^|\/)(templates?)\//.exec(below)?.[1];
 	return templates === undefined ? undefined : { sign: 'template-folder', evidence: templates };
 }
 

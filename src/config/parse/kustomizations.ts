@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
+import { once } from '../../base/memoize.ts';
 import { isObject } from '../../base/shapes.ts';
 import type { Doubt } from '../../model/doubt.ts';
 import { cleanPath } from '../kubeadm/value.ts';
@@ -48,9 +49,10 @@ export class Kustomizations {
 		if (merging) {
 			return { sign: 'kustomization-patch', evidence: merging.label };
 		}
+		const listKinds = once(() => kindsIn(text));
 		const patching = this.#bases
 			.get(path)
-			?.find(({ changedKinds }) => changedKinds.some(kind => kind === undefined || kindsIn(text).includes(kind)));
+			?.find(({ changedKinds }) => changedKinds.some(kind => kind === undefined || listKinds().includes(kind)));
 		return patching && { sign: 'kustomization-base', evidence: patching.label };
 	}
 }
@@ -61,7 +63,7 @@ function resolveFrom(file: string, name: string): string {
 }
 
 function kindsIn(text: string): string[] {
-	return [...text.matchAll(/^[ \t-]{0,200}kind:[ \t]*["']?(\w+)/gm)].map(([, kind = '']) => kind);
+	return [...text.matchAll(/kind:(?<=^[ \t-]{0,200}kind:)[ \t]*["']?(\w+)/gm)].map(([, kind = '']) => kind);
 }
 
 function readKustomization({ path, label, text }: KustomizationFile): Kustomization {

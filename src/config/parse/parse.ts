@@ -1,13 +1,21 @@
 import { messageOf } from '../../base/errors.ts';
 import { whyWithheld } from '../../base/packed-form.ts';
 import { isLog } from '../../logs/is-log.ts';
+import { findConfigSigns, hasKubeadmKind, holdsConfiguration } from '../analysis/config-signs.ts';
+import { isConsidered } from '../analysis/considered.ts';
+import { mayBePatch } from '../analysis/patch-names.ts';
 import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit } from '../analysis/relevance.ts';
+import { isYamlShaped } from '../analysis/yaml-shape.ts';
 import { nothingRead, type Reading } from './document.ts';
 import { addDoubts } from './doubts.ts';
+import { isWithin } from './embedded/directives.ts';
+import { findEmbeddedTexts } from './embedded/embedded-texts.ts';
+import { hasOnlyUnrelatedObjects } from './kinds/by-text.ts';
 import { readContainerd } from './kinds/containerd.ts';
 import { readEnvironment } from './kinds/environment-file.ts';
 import { readIniInventory } from './kinds/ini-inventory.ts';
 import { readUnit } from './kinds/systemd-unit.ts';
+import { positionIn } from './location.ts';
 import type { FileProblem, SourceFile } from './source.ts';
 import { isTemplate } from './template.ts';
 import { readYaml } from './yaml/yaml-file.ts';
@@ -46,16 +54,58 @@ export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
 		return { source, ...nothingRead };
 	}
 	try {
-		const format = formats.find(each => each.fits(source.text, source.path));
-		if (format?.read !== readYaml && isTemplate(source.text)) {
-			return { source, ...nothingRead, problems: [{ path: source.path, kind: 'template' }] };
-		}
-		const reading = format?.read(source, former) ?? nothingRead;
-		return { source, ...reading, configs: addDoubts(source, reading.configs) };
+		const reading = withUnreadSign(source, readFile(source, former));
+		return { source, ...reading, configs: addDoubts(source, reading) };
 	} catch (error) {
 		// A limit was exceeded, or the YAML library has a bug: the other files must still be read.
 		return { source, ...nothingRead, problems: [{ path: source.path, kind: 'unreadable', reason: messageOf(error) }] };
 	}
+}
+
+function readFile(source: SourceFile, former: Reading | undefined): Reading {
+	const { path, text } = source;
+	if (source.isLean && hasOnlyUnrelatedObjects(text) && !mayBePatch(path)) {
+		return nothingRead;
+	}
+	const isYaml = /\.(?:ya?ml|json)$/i.test(path) || isYamlShaped(text.split('\n', 10_000));
+	const whole = isYaml ? readWhole(source, former) : undefined;
+	// Supported kinds know which documents they contain.
+	const isSupported = whole?.configs.some(({ kind }) => !/^(?:other\/|empty$)/.test(kind));
+	const embedded = isSupported ? [] : findEmbeddedTexts(text);
+	if (embedded.length > 0) {
+		return { ...readYaml(source, former, embedded), embedded };
+	}
+	if (whole || isConsidered(path) || !holdsConfiguration(text)) {
+		return whole ?? readWhole(source, former);
+	}
+	// A template, or else a program that has a configuration in a string.
+	const template = readYaml(source, former);
+	return template.problems.some(({ kind }) => kind === 'invalid') ? nothingRead : template;
+}
+
+function readWhole(source: SourceFile, former: Reading | undefined): Reading {
+	const format = formats.find(each => each.fits(source.text, source.path));
+	if (format?.read !== readYaml && isTemplate(source.text)) {
+		return { ...nothingRead, problems: [{ path: source.path, kind: 'template' }] };
+	}
+	return format?.read(source, former) ?? nothingRead;
+}
+
+/** Adds a problem for what looks like a configuration of kubeadm, and is in no document. */
+function withUnreadSign(source: SourceFile, reading: Reading): Reading {
+	const { configs, embedded, problems } = reading;
+	const isRead = !embedded && configs.some(({ kind }) => /^kube(?:adm|let|proxy)\//.test(kind));
+	if (isRead || problems.length > 0 || !hasKubeadmKind(source.text)) {
+		return reading;
+	}
+	const sign = findConfigSigns(source.text).find(
+		({ start, isOfKubeadm }) => isOfKubeadm && !embedded?.some(each => isWithin(each, start)),
+	);
+	const isVariable = !embedded && /^[ \t]*apiVersion:[ \t"']*[${<]/m.test(source.text);
+	if (!sign) {
+		return isVariable ? { ...reading, problems: [{ path: source.path, kind: 'template' }] } : reading;
+	}
+	return { ...reading, problems: [{ path: source.path, kind: 'embedded', line: positionIn(source, sign.start).line }] };
 }
 
 /** Problems of all files that could not be read or parsed. */

@@ -1,12 +1,14 @@
 import { isMap, isNode, isScalar, isSeq, type Document, type Scalar } from 'yaml';
+import { markedName } from '../../base/placeholder.ts';
 import { parseAsKubernetes, type JudgedDocument } from './yaml/as-kubernetes.ts';
 import { mistakeBehind } from './mistake.ts';
 import type { Range } from './source.ts';
 import { endOfLine, lastFrom, spanAt, spansOf, startOfLine, type Span } from './yaml/yaml-spans.ts';
 
 /** Variables of clusterctl and envsubst, whose default can have several lines, and expressions of template languages. */
-const placeholder =
-	/\$\{\w+:?[-=+?](?:[^{}]|\{[^{}]*\}){0,4000}\}|\$\{[^{}\n]+\}|\{\{(?![\w-]+: )(?:[^{}]|\{[^{}\n]*\}){1,500}\}\}|\{%[^%\n]*%\}|%\{[^{}\n]*\}|<%=[^%\n]*%>|\$\([^()\n]*\)|@[A-Z_]+@|%[A-Z_]+%/g;
+const expression =
+	/\$\{\w+:?[-=+?](?:[^{}]|\{[^{}]*\}){0,4000}\}|\$\{[^{}\n]+\}|\{\{(?![\w-]+: )(?:[^{}]|\{[^{}\n]*\}){1,500}\}\}|\{%[^%\n]*%\}|%\{[^{}\n]*\}|<%=[^%\n]*%>|\$\([^()\n]*\)/;
+const placeholder = new RegExp(`${expression.source}|${markedName.source}`, 'g');
 /** A default that YAML would take for structure, possibly without an error. */
 const structuredDefault = /\$\{\w+:?[-=+][^{}\n]{0,500}(?:\n|: | #)/;
 
@@ -103,7 +105,14 @@ function mayBeInserted(masked: string, found: readonly Placeholder[], error: num
 	// An open quote ends at the next one, which can be the one before a placeholder.
 	const quoted = spanAt(spansOf(masked), error - 1);
 	const isAfterOpenQuote = quoted?.kind === 'quoted' && quoted.start < startOfLine(masked, error);
-	return isHelm || (!isAfterOpenQuote && found.some(isStructure)) || (isUnclosed && !spanAt(blocksOf(masked), from));
+	// A shell removes the quotes of `"$size"Mi`.
+	const isForShell = /"\$\w+"\S|\S"\$\w+"/.test(masked.slice(startOfLine(masked, error), to));
+	return (
+		isHelm ||
+		isForShell ||
+		(!isAfterOpenQuote && found.some(isStructure)) ||
+		(isUnclosed && !spanAt(blocksOf(masked), from))
+	);
 }
 
 /** Puts the placeholders back into their scalars, and marks what those in lines of their own can extend. */

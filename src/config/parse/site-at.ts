@@ -1,4 +1,4 @@
-import { entriesOf, itemSites, rootOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, includeBranches, itemSites, rootOf, type Site } from '../analysis/config-tree.ts';
 import type { ManifestDocument } from './document.ts';
 import type { ParsedFile } from './parse.ts';
 import type { Range } from './source.ts';
@@ -15,7 +15,8 @@ export function siteAt(file: ParsedFile, offset: number): Spot | undefined {
 	for (const config of file.configs) {
 		const document = file.documents.find(({ id }) => id === config.id);
 		const found =
-			document && (config.kind.startsWith('containerd') ? search : descend)(document, rootOf(config), offset);
+			document &&
+			(config.kind.startsWith('containerd') ? search : descend)(document, rootOf(includeBranches(config)), offset);
 		if (found) {
 			return found;
 		}

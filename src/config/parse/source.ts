@@ -32,9 +32,9 @@ export interface FileProblem {
 	readonly path: string;
 	/**
 	 * `invalid`: YAML with errors, partly used. `template`: not YAML until it is rendered. `withheld`: encrypted, archived
-	 * or stored elsewhere. `unreadable`: too deep or long.
+	 * or stored elsewhere. `unreadable`: too deep or long. `embedded`: a configuration is inside it in an unknown way.
 	 */
-	readonly kind: 'invalid' | 'template' | 'withheld' | 'unreadable';
+	readonly kind: 'invalid' | 'template' | 'withheld' | 'unreadable' | 'embedded';
 	/** 1-based, where known. */
 	readonly line?: number;
 	/** Error message if it is withheld or unreadable. */

@@ -1,3 +1,4 @@
+import { markedName } from '../../base/placeholder.ts';
 import type { Range } from './source.ts';
 import { endOfLine, spanAt, spansOf, startOfLine } from './yaml/yaml-spans.ts';
 
@@ -14,13 +15,17 @@ export function isTemplate(text: string): boolean {
 	return marks.test(text) && (text.search(controlFlow) >= 0 || ytt.test(text));
 }
 
+export function hasAnnotations(text: string): boolean {
+	return ytt.test(text);
+}
+
 /** Placeholders that are not valid TOML: `a = ${A}`, `a = @A@`, `<%= a %>`. */
-const gap = /\$\{|\$\(|%\{|<%=|@[A-Z_]+@|%[A-Z_]+%/;
+const gap = /\$\{|\$\(|%\{|<%=/;
 
 /** Whether a placeholder can be the reason for a syntax error: it is in the same line, or the file has many braces. */
 export function mayBeTemplate(text: string, offset: number): boolean {
 	const line = text.slice(startOfLine(text, offset), endOfLine(text, offset));
-	return /^[^#\r\n\u2028\u2029]*\{\{/m.test(text) || gap.test(line);
+	return /^[^#\r\n\u2028\u2029]*\{\{/m.test(text) || gap.test(line) || markedName.test(line);
 }
 
 /**

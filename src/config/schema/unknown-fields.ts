@@ -16,7 +16,10 @@ export interface UnknownField {
 export function* unknownFieldsOf(root: Site): Generator<UnknownField> {
 	const { apiVersion, kind: group } = root.document;
 	const kind = group.split('/')[1] ?? '';
-	const shape = shapeOf(apiVersion, kind) ?? (group === 'talos' ? talos : undefined);
+	// With a variable for the version, a field is unknown if no version has it.
+	const isOpen = /^kube[\w.]+\/.*[${<@]/.test(apiVersion);
+	const newest = isOpen ? knownApiVersions.findLast(version => shapeOf(version, kind)) : undefined;
+	const shape = shapeOf(newest ?? apiVersion, kind) ?? (group === 'talos' ? talos : undefined);
 	for (const mismatch of shape ? mismatchesOf(root, shape) : []) {
 		// `$patch` and similar fields are directives for Kustomize.
 		if (mismatch.kind === 'unknown' && !mismatch.name.startsWith('$')) {
@@ -26,6 +29,9 @@ export function* unknownFieldsOf(root: Site): Generator<UnknownField> {
 				continue;
 			}
 			const elsewhere = knownApiVersions.filter(version => shapeAt(shapeOf(version, kind), site.path) !== undefined);
+			if (isOpen && elsewhere.length > 0) {
+				continue;
+			}
 			yield { site, name, known, ...(elsewhere.length > 0 && !elsewhere.includes(apiVersion) && { elsewhere }) };
 		}
 	}

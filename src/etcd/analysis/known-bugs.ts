@@ -375,3 +375,15 @@ function latest(versions: readonly Version[]): Version | undefined {
 function textOf({ major, minor, patch }: Version): string {
 	return `${major}.${minor}.${patch}`;
 }
+
+/**
+ * The oldest patch release from which an upgrade to the next minor version is safe, and the one that etcd recommends.
+ * Sources: etcd's blog on zombie members (3.5.26) and its upgrade guide to 3.6 (3.5.32); the announcement of 3.7
+ * (3.6.11).
+ */
+export const upgradeSteps: Readonly<
+	Record<string, { readonly needs: Version; readonly advised: string; readonly next: number }>
+> = {
+	'3.5': { needs: { major: 3, minor: 5, patch: 26 }, advised: '3.5.32', next: 6 },
+	'3.6': { needs: { major: 3, minor: 6, patch: 11 }, advised: '3.6.11', next: 7 },
+};

@@ -1,5 +1,5 @@
-import { isPlaceholder } from '../../base/placeholder.ts';
 import { removed, withoutKnownSecrets } from '../../base/secrets.ts';
+import { canBe } from '../../config/kubeadm/value.ts';
 import { controlPlanePods, componentOf, imageOf, nodeNameOf } from './pods.ts';
 import { fieldOf, itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { normalizedValue, readCommandLine } from '../../config/parse/command-line.ts';
@@ -82,24 +82,6 @@ function findDifferences(wanted: ReadonlyMap<string, Wanted>, running: Running):
 		const values = { ...(from && { from: from.join(' ') }), ...(to && { to: to.values.join(' ') }) };
 		return isSame ? [] : [{ name, ...values, lines: to?.lines ?? [] }];
 	});
-}
-
-/** Whether a running value fits the known parts of a rendered one. */
-function canBe(rendered: string, running: string): boolean {
-	const [first = '', ...rest] = rendered.split(/<[^<>]*>/);
-	if ([first, ...rest].some(isPlaceholder) || rendered.includes(removed) || running.includes(removed)) {
-		return true;
-	}
-	const last = rest.pop();
-	if (last === undefined || !running.startsWith(first)) {
-		return running === rendered;
-	}
-	let end = first.length;
-	for (const part of rest) {
-		const start = running.indexOf(part, end);
-		end = start < 0 ? Infinity : start + part.length;
-	}
-	return end <= running.length - last.length && running.endsWith(last);
 }
 
 function readFlags(pod: KubeObject): Running {

@@ -120,6 +120,7 @@ export { default as storedVersionOld } from './control-plane/stored-version-old.
 export { default as tlsSecretExpires } from './certificates/tls-secret-expires.ts';
 export { default as tooManyOpenFiles } from './nodes/too-many-open-files.ts';
 export { default as trustBundleExpired } from './certificates/trust-bundle-expired.ts';
+export { default as upgradeUndoesSetting } from './control-plane/upgrade-undoes-setting.ts';
 export { default as userNamespacesUnsupported } from './nodes/user-namespaces-unsupported.ts';
 export { default as userNamespacesVolume } from './nodes/user-namespaces-volume.ts';
 export { default as volumeAttachFails } from './storage/volume-attach-fails.ts';

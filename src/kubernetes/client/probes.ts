@@ -1,3 +1,5 @@
+import { rootOf } from '../../config/analysis/config-tree.ts';
+import { readKubeletFields } from '../../config/upgrade/kubelet-settings.ts';
 import type { KubernetesProbes } from '../../model/facts.ts';
 import { PermissionError } from '../../model/permission.ts';
 import { slowCallMs, slowCallsIn } from '../analysis/etcd/etcd-calls.ts';
@@ -5,7 +7,6 @@ import {
 	type ApiServerVersion,
 	type Listing,
 	type Listings,
-	fieldOf,
 	type KubeadmConfig,
 	type KubeObject,
 } from '../../model/kubernetes.ts';
@@ -15,6 +16,7 @@ import { onceForRun } from '../../etcd/client/ask.ts';
 import { sleep } from '../../base/node/wait.ts';
 import { timeToSecondSample, type Sampling } from '../../base/sampling.ts';
 import { clockOf } from '../../etcd/client/front.ts';
+import { readSystemConfig } from '../analysis/upgrade/node-settings.ts';
 import { type ApiClient, type ApiReader } from './api-client.ts';
 import { clusterApiReferences } from './cluster-api-references.ts';
 import type { Discovery } from './discovery.ts';
@@ -27,7 +29,7 @@ import { readPodLogs, readSystemLogs } from './pod-logs.ts';
 import type { ListProbes } from './list-probes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { configDocumentsOf, parseFiles, specsOf } from '../../config/parse/index.ts';
+import { configDocumentsOf, parseFile, parseFiles, specsOf } from '../../config/parse/index.ts';
 import { cacheSampleOf } from './cache-sample.ts';
 import { failedLists, listAgain } from './storage-reads.ts';
 
@@ -146,11 +148,8 @@ function orNone(error: unknown): undefined {
 
 /** The settings in kubeadm's ConfigMap, if it exists, without secrets. */
 export function kubeadmConfigIn(configMaps: readonly KubeObject[]): { readonly config?: KubeadmConfig } {
-	const map = configMaps.find(
-		({ metadata: { name, namespace } }) => name === 'kubeadm-config' && namespace === 'kube-system',
-	);
-	const text = map && fieldOf(map, 'data', 'ClusterConfiguration');
-	if (typeof text !== 'string') {
+	const text = readSystemConfig(configMaps, 'kubeadm-config', 'ClusterConfiguration');
+	if (text === undefined) {
 		return {};
 	}
 	const set = parseFiles([{ path: 'kubeadm-config', text }]);
@@ -158,5 +157,10 @@ export function kubeadmConfigIn(configMaps: readonly KubeObject[]): { readonly c
 	if (fields === undefined) {
 		throw new ExpectedError(t('The ConfigMap kubeadm-config does not contain a readable ClusterConfiguration.'));
 	}
-	return { config: { apiVersion: configDocumentsOf(set)[0]?.apiVersion ?? '', fields } };
+	const [kubelet] = parseFile({
+		path: 'kubelet-config',
+		text: readSystemConfig(configMaps, 'kubelet-config', 'kubelet') ?? '',
+	}).configs;
+	const ofKubelet = kubelet?.errors.length === 0 && { kubeletFields: readKubeletFields(rootOf(kubelet)) };
+	return { config: { apiVersion: configDocumentsOf(set)[0]?.apiVersion ?? '', fields, ...ofKubelet } };
 }

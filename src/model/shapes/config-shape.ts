@@ -54,6 +54,7 @@ const doubtSigns = [
 	'template-folder',
 	'here-document',
 	'notes',
+	'example',
 	'test-data',
 	'foreign-image',
 ] as const;
@@ -77,6 +78,8 @@ export const configDocument = v.object({
 	/** A program reads the documents of one bundle together: those of one file, or of one value of a ConfigMap. */
 	bundle: text,
 	root: node,
+	/** In a template: `root` with what its conditions and loops can add. These settings need not occur together. */
+	withBranches: v.exactOptional(node),
 	/** Messages of YAML errors; `Anchor` of kind `syntax` refers to them by index. */
 	errors: texts,
 	/** `errors` are those of the document that contains this one. */
@@ -87,6 +90,8 @@ export const configDocument = v.object({
 	lacksSeparator: v.exactOptional(v.literal(true)),
 	/** Embedded in a document of another program, which sets the kind and missing fields. */
 	isPart: v.exactOptional(v.literal(true)),
+	/** A part of no other document: its script can append to it, or its template leave it out. */
+	isUnfinished: v.exactOptional(v.literal(true)),
 	/** Signs that its program does not read exactly this text. Missing if there are none. */
 	doubts: v.exactOptional(v.array(doubt)),
 	/** Kubernetes version that the surrounding documents specify. */

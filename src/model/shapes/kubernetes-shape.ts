@@ -83,6 +83,8 @@ const kubeadmConfig = v.object({
 	apiVersion: text,
 	/** By field path, like `ComponentSpec.flags` of the component `kubeadm` in a file. */
 	fields: textsByName,
+	/** The same for the ConfigMap `kubelet-config`, if it was read. */
+	kubeletFields: v.exactOptional(textsByName),
 });
 
 export type PodLog = Infer<typeof podLog>;

@@ -4,6 +4,7 @@ import {
 	languages,
 	Range,
 	TextEditorRevealType,
+	ThemeColor,
 	Uri,
 	window,
 	workspace,
@@ -11,13 +12,19 @@ import {
 } from 'vscode';
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
-import { findLineLinks, formatPreview } from '../../config/editor/preview-text.ts';
+import { mayBePatch } from '../../config/analysis/patch-names.ts';
+import { findChangedRows, findLineLinks, findPreviewOffset, formatPreview } from '../../config/editor/preview-text.ts';
 import { formatChanges } from '../../config/kubeadm/render-text.ts';
 import { renderControlPlanes } from '../../config/kubeadm/render.ts';
 import type { RenderedControlPlane, Rendering } from '../../config/kubeadm/rendered.ts';
+import { involvesPatches } from '../../config/lint/lint-together.ts';
+import { describePreviewErrors } from '../../config/lint/preview-errors.ts';
 import { parseFile, type ParsedFile } from '../../config/parse/index.ts';
+import { findPatches } from '../../config/patches/find-patches.ts';
 import { compareWithPods } from '../../kubernetes/analysis/compare-with-pods.ts';
 import type { App } from '../app.ts';
+import { FindTogether } from '../language/find-together.ts';
+import { lintOptions } from '../language/finding-diagnostics.ts';
 import { commandLink } from '../page/command-link.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { readTargets } from '../settings.ts';
@@ -49,13 +56,30 @@ class ControlPlanePreviews {
 	readonly #app: App;
 	readonly #listeners: Disposable;
 	readonly #lastValid = new Map<string, readonly RenderedControlPlane[]>();
+	/** By the URI of a file, what its preview says first. */
+	readonly #errors = new Map<string, string | undefined>();
+	readonly #finder: FindTogether;
+	readonly #changedRow = window.createTextEditorDecorationType({
+		isWholeLine: true,
+		backgroundColor: new ThemeColor('diffEditor.insertedLineBackground'),
+		overviewRulerColor: new ThemeColor('editorOverviewRuler.addedForeground'),
+	});
 	#timer: NodeJS.Timeout | undefined;
 
 	constructor(app: App) {
 		this.#app = app;
+		this.#finder = new FindTogether(
+			app.log,
+			app.editing.understood,
+			() => Promise.resolve([]),
+			() => this.#soon(),
+		);
 		this.#listeners = Disposable.from(
+			this.#finder,
+			this.#changedRow,
+			window.onDidChangeVisibleTextEditors(() => this.#highlight()),
 			workspace.onDidChangeTextDocument(({ document }) => this.#soon(document.uri)),
-			workspace.onDidChangeTextDocument(({ document }) => isPreview(document) && revealCursorLine()),
+			workspace.onDidChangeTextDocument(({ document }) => isPreview(document) && this.#highlight()),
 			window.onDidChangeTextEditorSelection(revealCursorLine),
 			workspace.onDidCloseTextDocument(document => isPreview(document) && this.#lastValid.delete(document.uri.query)),
 			workspace.onDidChangeConfiguration(event => event.affectsConfiguration('quorum') && this.#soon()),
@@ -64,10 +88,16 @@ class ControlPlanePreviews {
 		);
 	}
 
-	async read(document: TextDocument): Promise<{ readonly file: ParsedFile; readonly rendering: Rendering }> {
+	async read(
+		document: TextDocument,
+	): Promise<{ readonly file: ParsedFile; readonly patches: ParsedFile[]; readonly rendering: Rendering }> {
 		const source = { path: document.uri.toString(), text: '' };
 		const file = (await this.#app.editing.understood.of(document)) ?? parseFile(source);
-		return { file, rendering: renderControlPlanes(file, readTargets()) };
+		const near = involvesPatches(file) ? await this.#finder.around(document, file) : [];
+		const documents = [file, ...near].flatMap(({ configs }) => configs);
+		const own = new Set(file.configs.flatMap(each => findPatches(each, documents) ?? []));
+		const patches = near.filter(({ configs }) => configs.some(each => own.has(each)));
+		return { file, patches, rendering: renderControlPlanes(file, readTargets(), patches) };
 	}
 
 	/** Undefined if the file no longer exists. */
@@ -77,13 +107,15 @@ class ControlPlanePreviews {
 		if (!document) {
 			return undefined;
 		}
-		const { file, rendering } = await this.read(document);
+		const { file, patches, rendering } = await this.read(document);
 		if ('controlPlanes' in rendering) {
 			this.#lastValid.set(source, rendering.controlPlanes);
 		}
 		const controlPlanes = this.#lastValid.get(source) ?? [];
 		const problem = 'problem' in rendering ? rendering.problem : undefined;
-		return formatPreview(nameOf(uri), controlPlanes, await this.#compare(uri, file, controlPlanes), problem);
+		const error = describePreviewErrors([file, ...patches], lintOptions());
+		this.#errors.set(source, error);
+		return formatPreview(nameOf(uri), controlPlanes, await this.#compare(uri, file, controlPlanes), problem, error);
 	}
 
 	dispose(): void {
@@ -106,9 +138,22 @@ class ControlPlanePreviews {
 		return (await Promise.all(comparisons)).flat();
 	}
 
+	#highlight(): void {
+		for (const editor of window.visibleTextEditors.filter(({ document }) => isPreview(document))) {
+			editor.setDecorations(
+				this.#changedRow,
+				findChangedRows(editor.document.getText()).map(row => new Range(row, 0, row, 0)),
+			);
+		}
+		// An error stays in sight until the cursor moves.
+		if (this.#errors.get(window.activeTextEditor?.document.uri.toString() ?? '') === undefined) {
+			revealCursorLine();
+		}
+	}
+
 	#soon(changed?: Uri): void {
 		const previews = workspace.textDocuments.filter(isPreview).map(({ uri }) => uri);
-		if (previews.some(({ query }) => !changed || query === changed.toString())) {
+		if (previews.some(({ query }) => !changed || mayBePatch(changed.path) || query === changed.toString())) {
 			clearTimeout(this.#timer);
 			this.#timer = setTimeout(() => previews.forEach(uri => this.#app.documents.refresh(uri)), settleMs);
 		}
@@ -133,12 +178,12 @@ function revealCursorLine(): void {
 	const editor = window.visibleTextEditors.find(
 		({ document }) => isPreview(document) && document.uri.query === source?.document.uri.toString(),
 	);
-	const link =
+	const offset =
 		editor &&
 		source &&
-		findLineLinks(editor.document.getText()).find(({ line }) => line === source.selection.active.line + 1);
-	if (link) {
-		const position = editor.document.positionAt(link.start).with({ character: 0 });
+		findPreviewOffset(editor.document.getText(), source.document.getText(), source.selection.active.line + 1);
+	if (editor && offset !== undefined) {
+		const position = editor.document.positionAt(offset).with({ character: 0 });
 		editor.revealRange(new Range(position, position), TextEditorRevealType.InCenterIfOutsideViewport);
 	}
 }

@@ -76,7 +76,7 @@ export async function disabledIfUnsafe(document: TextDocument, actions: CodeActi
 	return actions;
 }
 
-function editOf(document: TextDocument, edits: readonly TextEdit[]): WorkspaceEdit {
+export function editOf(document: TextDocument, edits: readonly TextEdit[]): WorkspaceEdit {
 	const edit = new WorkspaceEdit();
 	for (const { start, end, text } of edits) {
 		edit.replace(document.uri, new Range(document.positionAt(start), document.positionAt(end)), text);

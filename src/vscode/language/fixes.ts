@@ -87,6 +87,7 @@ export class Fixes implements CodeActionProvider {
 			import('./code-actions.ts'),
 			this.#together.around(document, file),
 		]);
+		const elsewhere = await (await import('./fix-elsewhere.ts')).listFixesElsewhere(here, others);
 		if (document.version !== version || token.isCancellationRequested) {
 			return [];
 		}
@@ -100,7 +101,7 @@ export class Fixes implements CodeActionProvider {
 		if (isOld) {
 			actions.push(...migrationsOf(document, file, others, Fixes.migrate));
 		}
-		return disabledIfUnsafe(document, actions);
+		return [...(await disabledIfUnsafe(document, actions)), ...elsewhere];
 	}
 }
 

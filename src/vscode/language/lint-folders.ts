@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { Uri, workspace, type WorkspaceFolder } from 'vscode';
 import { targetsOf } from '../../config/analysis/config-check.ts';
+import { holdsConfiguration } from '../../config/analysis/config-signs.ts';
 import { isConsidered } from '../../config/analysis/considered.ts';
 import { expandGlob } from '../../config/editor/expand-glob.ts';
 import { lintFiles, readLintFiles } from '../../config/lint/lint-files.ts';
@@ -31,14 +32,14 @@ export function listLocalFolders(): WorkspaceFolder[] {
 	return (workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file');
 }
 
-export async function readFolders(signal: AbortSignal): Promise<SavedFiles> {
+export async function readFolders(signal: AbortSignal, read = readLintFiles): Promise<SavedFiles> {
 	const folders = listLocalFolders().map(({ uri }) => uri.fsPath);
 	const excluded = listLocalFolders().flatMap(({ uri }) =>
 		Object.entries(workspace.getConfiguration('files', uri).get<Record<string, unknown>>('exclude') ?? {})
 			.flatMap(([glob, isOn]) => (isOn === true ? expandGlob(glob) : []))
 			.map(pattern => join(uri.fsPath, pattern)),
 	);
-	return { folders, excluded, ...(await readLintFiles(folders, signal, excluded)) };
+	return { folders, excluded, ...(await read(folders, signal, excluded)) };
 }
 
 /** Does what `quorum lint` does, with the settings of the window and the unsaved text of its editors. */
@@ -50,7 +51,10 @@ export async function lintFolders(
 	const sources = new Map(files.map(file => [file.path, file]));
 	for (const document of workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file')) {
 		const path = document.uri.fsPath;
-		const isInside = workspace.getWorkspaceFolder(document.uri) && isConsidered(path) && !isExcluded(excluded, path);
+		const isInside =
+			workspace.getWorkspaceFolder(document.uri) &&
+			(isConsidered(path) || holdsConfiguration(document.getText())) &&
+			!isExcluded(excluded, path);
 		if (sources.has(path) || (isInside && isOurs(document))) {
 			sources.set(path, { ...sources.get(path), path, text: document.getText() });
 		}

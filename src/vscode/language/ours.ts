@@ -1,4 +1,5 @@
 import { Disposable, workspace, type DocumentFilter, type TextDocument, type Uri } from 'vscode';
+import { holdsConfiguration } from '../../config/analysis/config-signs.ts';
 import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit } from '../../config/analysis/relevance.ts';
 import { isYamlShaped } from '../../config/analysis/yaml-shape.ts';
 
@@ -17,7 +18,7 @@ const maxLines = 20_000;
 export function isOurs(document: TextDocument): boolean {
 	const { languageId, lineCount, uri } = document;
 	// A diagnosis has checked the file of a host, with the other files of that host. A preview or a log is no configuration.
-	if (uri.scheme === 'quorum' && /^\/(?:host|control-plane|log|events)\//.test(uri.path)) {
+	if (uri.scheme === 'quorum' && /^\/(?:host|upgrade|control-plane|log|events)\//.test(uri.path)) {
 		return false;
 	}
 	if (languageId !== 'yaml' && (lineCount > maxLines || uri.scheme === 'output')) {
@@ -25,6 +26,9 @@ export function isOurs(document: TextDocument): boolean {
 	}
 	if (languageId === 'yaml' || json.includes(languageId) || isYamlShaped(linesOf(document))) {
 		return isRelevant(document.getText(), uri.path);
+	}
+	if (languageId !== 'log' && holdsConfiguration(document.getText())) {
+		return true;
 	}
 	const text = inLines.includes(languageId) || languageId === 'toml' ? document.getText() : '';
 	return (

@@ -82,7 +82,9 @@ export class WorkspaceLint {
 			watcher.onDidCreate(uri => this.#readSoon(uri)),
 			watcher.onDidDelete(uri => this.#deleted(uri)),
 			watcher.onDidChange(
-				uri => (isConsidered(uri.path) || /\.(?:crt|cer|pem)$/.test(uri.path)) && this.#readSoon(uri),
+				uri =>
+					(isConsidered(uri.path) || this.#findings.has(uri.toString()) || /\.(?:crt|cer|pem)$/.test(uri.path)) &&
+					this.#readSoon(uri),
 			),
 			workspace.onDidChangeTextDocument(({ document }) => isLinted(document) && this.#soon()),
 			// Unsaved changes end with their editor, so their markers must not wait for the pause.

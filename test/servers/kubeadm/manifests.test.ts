@@ -1,20 +1,63 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { hasControlPlane, renderControlPlanes } from '../../../src/config/kubeadm/render.ts';
 import type { RenderedComponent } from '../../../src/config/kubeadm/rendered.ts';
+import { lint } from '../../../src/config/lint/lint.ts';
 import { parseFile } from '../../../src/config/parse/index.ts';
+import { findingsOf } from '../../../src/engine/report.ts';
 import { compareWithPods } from '../../../src/kubernetes/analysis/compare-with-pods.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
-import { basesFor, kubeadmOf } from './oracle.ts';
+import { options } from '../../unit/config/lint-of.ts';
+import { basesFor, listReleases } from './oracle.ts';
 import { runPhases } from './run-phases.ts';
 import { variations } from './variations.ts';
 
-const releases = [
-	{ minor: '1.30', version: '1.30.4', apis: ['v1beta3'] },
-	{ minor: '1.36', version: '1.36.3', apis: ['v1beta4', 'v1beta3', 'v1beta4'] },
-] as const;
+const container = (name, fields) => ({ spec: { containers: [{ name, ...fields }] } });
+
+const patchSets = [
+	{
+		'kube-apiserver.json': {
+			spec: {
+				...container('kube-apiserver', {
+					volumeMounts: [{ name: 'a', mountPath: '/a' }],
+					env: [{ name: 'GOGC', value: '50' }],
+				}).spec,
+				volumes: [{ name: 'a', hostPath: { path: '/srv/a' } }],
+			},
+		},
+		'etcd+json.json': [
+			{ op: 'add', path: '/spec/containers/0/command/-', value: '--max-wals=9' },
+			{ op: 'remove', path: '/spec/containers/0/command/3' },
+			{ op: 'replace', path: '/spec/containers/0/workingDir', value: '/' },
+		],
+		'kube-scheduler+merge.yaml': { spec: { priority: null } },
+		'kube-scheduler10.yaml': container('kube-scheduler', { image: 'a/kube-scheduler:v10' }),
+		'kube-scheduler2.yaml': container('kube-scheduler', { image: 'a/kube-scheduler:v2' }),
+		'kube-scheduler3+strategic.yml': container('kube-scheduler', { image: 'ignored' }),
+	},
+	{
+		'kube-controller-manager+strategic.yaml': container('kube-controller-manager', {
+			startupProbe: null,
+			volumeMounts: [{ mountPath: '/etc/ssl/certs', $patch: 'delete' }],
+		}),
+		'kube-scheduler.yaml': container('kube-scheduler', { command: ['kube-scheduler', '--v=2'] }),
+		'etcd.yaml': { spec: { volumes: [{ name: 'etcd-data', hostPath: { path: '/srv/etcd' } }] } },
+	},
+];
+
+const failingPatches = [
+	{ 'etcd+strategy.yaml': {} },
+	{ 'etcd+json.json': [{ op: 'remove', path: '/spec/tolerations' }] },
+	{ 'etcd+json.json': [{ op: 'add', path: '/spec/containers/0/args/-', value: '--max-wals=9' }] },
+	{ 'etcd+json.json': { spec: {} } },
+	{ 'etcd.json': [{ op: 'remove', path: '/spec/priority' }] },
+	{ 'etcd.json': { spec: { containers: [{ image: 'a' }] } } },
+];
+
+const toFiles = patches =>
+	Object.entries(patches).map(([name, value]) => ({ path: `patches/${name}`, text: JSON.stringify(value) }));
 
 /** What only the node or the release of kubeadm knows. Any other unknown value is a difference. */
 const unknown = /<(?:node address|loopback address|node name|patch)>/g;
@@ -52,13 +95,24 @@ function linesOfModel({ name, image, flags, environment, probes, volumes }: Rend
 	];
 }
 
-async function compare(kubeadm: string, text: string, root: string, hasCaFolders: boolean): Promise<void> {
-	const rendering = renderControlPlanes(parseFile({ path: 'kubeadm.yaml', text }), {});
+async function compare(
+	kubeadm: string,
+	text: string,
+	root: string,
+	hasCaFolders: boolean,
+	patchFiles = [],
+): Promise<void> {
+	const rendering = renderControlPlanes(
+		parseFile({ path: 'kubeadm.yaml', text }),
+		{},
+		patchFiles.map(each => parseFile(each)),
+	);
 	assert.ok('controlPlanes' in rendering, text);
 	const components = rendering.controlPlanes[0]?.components ?? [];
 	const folders = hasCaFolders ? ['etc/pki/ca-trust', 'etc/pki/tls/certs', 'usr/share/ca-certificates'] : [];
 	const patches = /^ +directory: *(\S+)/m.exec(text)?.slice(1) ?? [];
 	[...folders, ...patches].forEach(folder => mkdirSync(join(root, folder), { recursive: true }));
+	patchFiles.forEach(each => writeFileSync(join(root, each.path), each.text));
 	await runPhases(kubeadm, root, text, ['control-plane all', 'etcd local']);
 	const manifests = join(root, 'etc/kubernetes/manifests');
 	assert.deepEqual(
@@ -89,9 +143,9 @@ describe('the rendered control plane compared to the manifests of kubeadm', func
 
 	after(() => removeTempDir(folder));
 
-	for (const { minor, version, apis } of releases) {
+	for (const { minor, version, apis, findKubeadm } of listReleases()) {
 		const compareAll = async (texts: readonly string[]) => {
-			const kubeadm = await kubeadmOf(minor);
+			const kubeadm = await findKubeadm();
 			for (const [index, text] of texts.entries()) {
 				await compare(kubeadm, text, mkdtempSync(join(folder, 'root-')), index % 2 === 0);
 			}
@@ -104,6 +158,24 @@ describe('the rendered control plane compared to the manifests of kubeadm', func
 				.map(text => text.replace('LOAD_BALANCER_DNS:LOAD_BALANCER_PORT', 'api.example.com:6443'));
 			assert.ok(texts.length >= 2);
 			await compareAll(texts);
+		});
+
+		it(`is the same with patches, and knows those that kubeadm ${minor} refuses`, async () => {
+			const head = `apiVersion: kubeadm.k8s.io/${apis[0]}\nkind:`;
+			const text = `${head} InitConfiguration\npatches:\n  directory: /patches\n---\n${head} ClusterConfiguration\nkubernetesVersion: v${version}\n`;
+			const run = async files => compare(await findKubeadm(), text, mkdtempSync(join(folder, 'root-')), false, files);
+			for (const patches of patchSets) await run(toFiles(patches));
+			for (const files of failingPatches.map(toFiles)) {
+				await assert.rejects(run(files), /Command failed[^]*patch/);
+				const found = findingsOf(lint([{ path: 'kubeadm.yaml', text }, ...files], options).report).filter(
+					each => each.severity === 'error',
+				);
+				assert.deepEqual(
+					found.map(each => each.check),
+					['config/kubeadm-patch-invalid'],
+					files[0].text,
+				);
+			}
 		});
 
 		it(`is the same for random settings with kubeadm ${minor}`, () =>

@@ -131,7 +131,7 @@ describe('quorum lint on large and unreadable files', function () {
 
 	it('counts a template as not checked, but does not fail for it', async () => {
 		write('good.yaml', good);
-		write('chart.yaml', `{{- if .Values.etcd }}\n${good}{{- end }}\n`);
+		write('chart.yaml', `{{- if .Values.etcd }}\n${stringify(faultyPod)}{{- end }}\n`);
 		const { code, stdout } = await run('.');
 		assert.match(stdout, /chart\.yaml[^]*Could not check 1 file\.\n$/);
 		assert.equal(code, 0);

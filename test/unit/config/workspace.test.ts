@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readLintFiles } from '../../../src/config/lint/lint-files.ts';
 import { readWorkspace } from '../../../src/config/node/workspace.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
@@ -43,6 +44,20 @@ describe('readWorkspace', () => {
 		mkdirSync(join(path, '..'), { recursive: true });
 		writeFileSync(path, 'debug: true\n');
 		assert.deepEqual((await readWorkspace([folder], signal)).files, [{ path, text: 'debug: true\n' }]);
+	});
+
+	it('finds a configuration of any name for lint, but no backup, and the patches beside a named file', async () => {
+		const text = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches:\n  directory: /etc/patches\n';
+		mkdirSync(join(folder, 'patches'));
+		for (const name of ['config', 'k.yaml.bak', 'k.yaml~']) writeFileSync(join(folder, name), text);
+		for (const name of ['notes', 'patches/etcd.yaml']) writeFileSync(join(folder, name), 'spec: {}');
+		for (const named of [folder, join(folder, 'config')]) {
+			const { files } = await readLintFiles([named], signal);
+			assert.deepEqual(files.map(({ path }) => path).sort(), [
+				join(folder, 'config'),
+				join(folder, 'patches/etcd.yaml'),
+			]);
+		}
 	});
 
 	it('reads files given by the user, also through a link, and throws if it cannot', async () => {

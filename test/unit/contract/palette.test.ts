@@ -43,6 +43,7 @@ const tasks = [
 	['restore', '恢复', 'restoreSnapshot'],
 	['recover', '恢复', 'recoverCluster'],
 	['backup', '备份', 'generateBackup'],
+	['upgrade', '升级', 'checkUpgrade'],
 	['lint', 'lint', 'lintWorkspace'],
 	['export', '导出', 'exportReport'],
 	['logs', '日志', 'showLogs'],

@@ -1,8 +1,9 @@
 import { memoize } from '../../../base/memoize.ts';
-import { isObject } from '../../../base/shapes.ts';
 import { renderControlPlanes } from '../../../config/kubeadm/render.ts';
 import type { RenderedComponent } from '../../../config/kubeadm/rendered.ts';
 import { parseFile } from '../../../config/parse/index.ts';
+import { kubeletDefaults } from '../../../config/upgrade/kubelet-settings.ts';
+import { rebuildConfiguration } from '../../../config/upgrade/rebuild-configuration.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
 import { controlPlanePods, imageOf } from '../../../kubernetes/analysis/pods.ts';
 import type { Facts } from '../../../model/facts.ts';
@@ -13,15 +14,7 @@ import { describeMount, listFlags } from './settings.ts';
 
 /** What kubeadm writes to the kubelet's file, besides zero values. Source: `componentconfigs/kubelet.go` of kubeadm. */
 const kubelet: Baseline = {
-	values: new Map([
-		['authentication.anonymous.enabled', 'false'],
-		['authentication.webhook.enabled', 'true'],
-		['authorization.mode', 'Webhook'],
-		['healthzBindAddress', '127.0.0.1'],
-		['healthzPort', '10248'],
-		['rotateCertificates', 'true'],
-		['staticPodPath', '/etc/kubernetes/manifests'],
-	]),
+	values: kubeletDefaults,
 	isComplete: (key, value) =>
 		!/^(?:0s?|)$/.test(value) &&
 		!/^(?:apiVersion|kind|authentication\.x509\..*|cgroupDriver|clusterD\w+|containerRuntimeEndpoint|resolvConf)$/.test(
@@ -102,23 +95,7 @@ const renderPods = memoize((facts: Partial<Facts>): readonly RenderedComponent[]
 	const [usual] = [...Map.groupBy(images, image => image).values()].sort((a, b) => b.length - a.length);
 	const [imageRepository, kubernetesVersion] = usual?.[0]?.split(' ') ?? [];
 	const fields = facts.kubeadmConfig?.config?.fields ?? { imageRepository, kubernetesVersion };
-	// In this version, `extraArgs` is a map, as in the fields.
-	const config = { apiVersion: 'kubeadm.k8s.io/v1beta3', kind: 'ClusterConfiguration', ...nestFields(fields) };
+	const config = rebuildConfiguration(fields);
 	const rendering = renderControlPlanes(parseFile({ path: 'kubeadm.json', text: JSON.stringify(config) }), {});
 	return 'controlPlanes' in rendering ? (rendering.controlPlanes[0]?.components ?? []) : [];
 });
-
-/** `{ 'a.b': 1 }` becomes `{ a: { b: 1 } }`. */
-function nestFields(fields: Readonly<Record<string, string | undefined>>): Record<string, unknown> {
-	const root: Record<string, unknown> = Object.create(null);
-	for (const [path, value] of Object.entries(fields)) {
-		const steps = path.split('.');
-		const last = steps.pop() ?? '';
-		const parent = steps.reduce((at, step) => {
-			const child = at[step];
-			return isObject(child) ? child : (at[step] = Object.create(null));
-		}, root);
-		parent[last] = value;
-	}
-	return root;
-}

@@ -3,8 +3,10 @@ import { booleanOf, fieldAt, isOpaque, isSet, problemAt, sitesAt, type Site } fr
 import { t } from '../../../base/localize.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { effectiveComponents, findConfiguration } from '../../kubeadm/effective-components.ts';
-import { buildStaticPods, sections } from '../../kubeadm/static-pods.ts';
+import { sections } from '../../kubeadm/static-pods.ts';
+import { canHideFields } from '../../kubeadm/value.ts';
 import { isOnVolume, type Volume } from '../../kubeadm/volumes.ts';
+import { buildPatchedPods } from '../../patches/apply-patches.ts';
 import { settingOf, type Component } from '../../schema/components.ts';
 import { addExtraVolumeFix } from '../../schema/fixes/extra-volume-fix.ts';
 import { kubernetesFlag } from '../../schema/flags/kubernetes-flags.ts';
@@ -29,7 +31,12 @@ export default configCheck({
 				: fieldAt(root, section ?? '', 'extraVolumes');
 			const mounts = list ? sitesAt(list, ['*']) : [];
 			// A volume that is a placeholder or has no path yet can be meant for any file.
-			if (section === undefined || isOpaque(list) || mounts.some(mount => !isSet(fieldAt(mount, 'mountPath')))) {
+			if (
+				section === undefined ||
+				canHideVolumes(server, section) ||
+				isOpaque(list) ||
+				mounts.some(mount => !isSet(fieldAt(mount, 'mountPath')))
+			) {
 				continue;
 			}
 			yield* judgeAuditLog(server, mounts, server.container ? undefined : section);
@@ -43,6 +50,14 @@ export default configCheck({
 		}
 	},
 });
+
+/** A template can add them, and so can the script that writes the document. */
+function canHideVolumes({ root, container }: Component, section: string): boolean {
+	const own = container ? undefined : fieldAt(root, section);
+	return (
+		own !== undefined && (root.document.isUnfinished === true || (canHideFields(own) && !fieldAt(own, 'extraVolumes')))
+	);
+}
 
 function* judgeAuditLog(server: Component, mounts: readonly Site[], section: string | undefined): Generator<Problem> {
 	const log = settingOf(server, 'audit-log-path');
@@ -79,7 +94,8 @@ function* judgeKubeadm(
 	around: Surroundings,
 ): Generator<Problem> {
 	const configuration = findConfiguration(around);
-	const volumes = buildStaticPods(configuration).find(({ name }) => name === server.name)?.volumes ?? [];
+	const { volumes = [], isOpen } = buildPatchedPods(configuration).find(({ name }) => name === server.name) ?? {};
+	const mayBePatched = configuration.patches && (!configuration.patchFiles || isOpen);
 	// Up to 1.30, kubeadm mounts all of this folder.
 	const mayBeOld = (path: string) => configuration.release.source === 'newest' && path.startsWith('/etc/pki/');
 	// Another rule reports a volume that kubeadm drops for a later one.
@@ -102,7 +118,7 @@ function* judgeKubeadm(
 	for (const setting of unmounted.filter(({ source }) => !source || (source === 'derived' && !isLost))) {
 		const fix = addExtraVolumeFix(server.root, section, setting.flag, setting.text ?? '');
 		// A patch can add the volume.
-		yield { ...describe(server, setting), ...(fix && { fix }), ...(configuration.patches && { severity: 'warning' }) };
+		yield { ...describe(server, setting), ...(fix && { fix }), ...(mayBePatched && { severity: 'warning' }) };
 	}
 	yield* findSecondMounts(volumes);
 }

@@ -13,6 +13,7 @@ export default configCheck({
 	remedy: 'Use the flag name without dashes, and set its value separately.',
 	severity: 'error',
 	kinds: ['kubeadm/'],
+	readsBranches: true,
 	*each(root, around) {
 		for (const { settings } of componentsOf(root, around)) {
 			for (const { written: name, nameSite, namePart, isWord } of settings) {

@@ -12,6 +12,7 @@ export default configCheck({
 	remedy: 'Use a list of "name" and "value" in v1beta4, and a map in v1beta3 and earlier.',
 	severity: 'error',
 	kinds: ['kubeadm/', 'cluster-api/'],
+	readsBranches: true,
 	*each(root) {
 		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
 		for (const mismatch of shape ? mismatchesOf(root, shape) : []) {

@@ -1,6 +1,7 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import { fieldAt, problemAt, scalarOf, setFix, sitesAt, textsAt, type Site } from '../../analysis/config-tree.ts';
 import { notOneOf } from '../../analysis/not-one-of.ts';
+import { judgeReservedMemory } from '../../schema/flags/reserved-memory.ts';
 import { typeProblem } from '../../schema/flags/value-types.ts';
 import { nearest } from '../../../base/nearest.ts';
 import type { Outcome } from '../../../model/finding.ts';
@@ -74,6 +75,7 @@ export default configCheck({
 		yield* judgeRules(root);
 		yield* judgeScheduler(root, gap, kubernetesOf(around.bundle, around.targets).version.minor);
 		yield* judgeKubelet(root);
+		yield* judgeReservedMemory(root, around);
 	},
 });
 

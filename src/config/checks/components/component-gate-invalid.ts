@@ -1,9 +1,11 @@
+import type { Fix } from '../../../model/fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { entriesOf, problemAt, type Site } from '../../analysis/config-tree.ts';
+import { deleteFix, entriesOf, problemAt, type Site } from '../../analysis/config-tree.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
 import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component } from '../../schema/components.ts';
+import { flagFix, removeSetting } from '../../schema/fixes/setting-fix.ts';
 import { hasGate, kubernetesGate, kubernetesGateNames, stageOf } from '../../schema/flags/kubernetes-gates.ts';
 import { isQuoted, valueOfField, type Setting } from '../../schema/settings.ts';
 import { asRemoved, asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
@@ -17,6 +19,7 @@ export default configCheck({
 	// Source: the feature gates that each release defines.
 	severity: 'error',
 	kinds: [...componentKinds, 'kubelet/', 'kubeproxy/', 'kind/Cluster'],
+	readsBranches: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			const setting = component.name === 'etcd' ? undefined : settingOf(component, 'feature-gates');
@@ -24,9 +27,13 @@ export default configCheck({
 				continue;
 			}
 			for (const gate of gatesIn(setting)) {
-				const problem = problemOf(gate, component);
+				const problem = problemOf(gate, component) ?? findNextRemoval(gate, component);
 				if (problem) {
-					yield problem;
+					const fix =
+						problem.severity === undefined || gapOf(component) === undefined
+							? removeGate(gate, setting, component)
+							: undefined;
+					yield fix ? { ...problem, fix } : problem;
 				}
 			}
 		}
@@ -106,4 +113,48 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 	return isLocked && goBoolean(value) !== Boolean(isOn)
 		? asUnknown(at(t('Kubernetes 1.{0} does not let you change the feature gate "{1}".', minor, gate)), gap)
 		: undefined;
+}
+
+function findNextRemoval({ gate, site, part }: Gate, component: Component): Problem | undefined {
+	const next = (minorVersionOf(component) ?? NaN) + 1;
+	const message = t(
+		'"{0}" is removed in Kubernetes {1}. {2} does not start with it.',
+		gate,
+		`1.${next}`,
+		component.name,
+	);
+	return kubernetesGate(gate)?.removed === next
+		? {
+				...problemAt(site, message, {
+					part,
+					severity: 'warning',
+					remedy: t('Remove the feature gate before you upgrade.'),
+				}),
+				data: { removedIn: next },
+			}
+		: undefined;
+}
+
+/** Only for a gate that has ended or is locked. Any other was meant to have an effect. */
+function removeGate({ gate, site, part }: Gate, setting: Setting, component: Component): Fix | undefined {
+	const title = t('Remove the feature gate');
+	const minor = minorVersionOf(component) ?? 0;
+	const known = kubernetesGate(gate);
+	if (!known || !((known.removed ?? Infinity) <= minor + 1 || stageOf(known, minor)?.[3])) {
+		return undefined;
+	}
+	if (part === 'key') {
+		return deleteFix(title, site);
+	}
+	const rest = (setting.text ?? '')
+		.split(',')
+		.filter(
+			pair =>
+				pair
+					.split('=')[0]
+					?.trim()
+					.replace(/^kube:/, '') !== gate,
+		)
+		.join(',');
+	return rest === '' ? removeSetting(title, setting) : flagFix(title, component, setting, setting.flag, rest);
 }

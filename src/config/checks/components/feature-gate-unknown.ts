@@ -13,6 +13,7 @@ export default configCheck({
 	remedy: 'Remove it. Set Kubernetes feature gates in the arguments of the components.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	readsBranches: true,
 	*each(root, around) {
 		const { version } = kubernetesOf(around.bundle, around.targets);
 		const found = schemaGapOf(around);

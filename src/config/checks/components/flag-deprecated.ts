@@ -12,6 +12,7 @@ export default configCheck({
 	remedy: 'Replace the flag before you upgrade to the version that removes it.',
 	severity: 'info',
 	kinds: componentKinds,
+	readsBranches: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			const minor = minorVersionOf(component);

@@ -1,7 +1,9 @@
+import type { Problem } from '../../../model/finding.ts';
 import { automaticIfSame } from '../../analysis/automatic-fix.ts';
-import { configCheck } from '../../analysis/config-check.ts';
-import { isInsideObject, problemAt } from '../../analysis/config-tree.ts';
+import { configCheck, type Surroundings } from '../../analysis/config-check.ts';
+import { isInsideObject, problemAt, type Site } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
+import { effectiveComponents } from '../../kubeadm/effective-components.ts';
 import { componentKinds, componentsOf, etcdKinds } from '../../schema/components.ts';
 import { findBothNames } from '../../schema/etcd/etcd-renames.ts';
 import { problemAtSettings } from '../../schema/setting-problem.ts';
@@ -60,6 +62,7 @@ export default configCheck({
 				}
 			}
 		}
+		yield* judgeIssuers(root, around);
 		for (const { old, heir, name } of findBothNames(root, around)) {
 			const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', old.flag, name);
 			const problem = problemAtSettings([old, heir], message);
@@ -82,4 +85,24 @@ function isReplaced(earlier: Setting, later: Setting, { name, origin }: Componen
 	const isSameList = String(earlier.whole.path.slice(0, -1)) === String(later.whole.path.slice(0, -1));
 	const keepsOrder = origin === 'static-pod' || origin === 'systemd-unit';
 	return isSingle && isSameList && (keepsOrder || earlier.text === later.text);
+}
+
+/** The API server signs new tokens with its first issuer, and most releases of kubeadm sort repeated flags. */
+function* judgeIssuers(root: Site, around: Surroundings): Generator<Problem> {
+	const flag = 'service-account-issuer';
+	const [first, second] = componentsOf(root, around, 'kube-apiserver').flatMap(({ settings }) =>
+		settings.filter(each => each.flag === flag),
+	);
+	const written =
+		second &&
+		effectiveComponents(root, around, 'kube-apiserver')[0]?.pod?.flags.find(({ name }) => name === flag)?.value;
+	if (first?.text !== undefined && written && !written.isUnknown && written.text !== first.text) {
+		yield problemAt(
+			first.site,
+			t('This release of kubeadm sorts the values, so new tokens get the issuer {0}.', written.text),
+			{
+				remedy: t('Use the latest patch release of kubeadm 1.32 or later, which keeps the order.'),
+			},
+		);
+	}
 }

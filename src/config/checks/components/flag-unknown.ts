@@ -25,6 +25,7 @@ export default configCheck({
 	// Source: the flags that each component defines in its release.
 	severity: 'error',
 	kinds: componentKinds,
+	readsBranches: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			// Other rules judge etcd.

@@ -25,6 +25,7 @@ export default configCheck({
 	remedy: 'Use a value that this version supports.',
 	severity: 'error',
 	kinds: [...componentKinds, 'kubelet/', 'kubeproxy/'],
+	readsBranches: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			const minor = minorVersionOf(component);

@@ -24,7 +24,7 @@ export default configCheck({
 		const { isPart, apiVersion, kubernetes } = root.document;
 		const kind = scalarOf(fieldAt(root, 'kind'));
 		// Documents in Cluster API objects have no kind or API version.
-		if (!isPart || !kind) {
+		if (!isPart || !kind || root.document.isUnfinished) {
 			return;
 		}
 		if (!kinds.includes(kind.text)) {

@@ -1,3 +1,4 @@
+import { isPlaceholder } from '../../../base/placeholder.ts';
 import { configCheck } from '../../analysis/config-check.ts';
 import { fieldAt, problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
@@ -14,7 +15,9 @@ export default configCheck({
 	wholes: true,
 	*each(root, { bundle }) {
 		// Another rule reports documents without a version.
-		const first = bundle.find(({ kind, apiVersion }) => kind.startsWith('kubeadm/') && apiVersion !== '');
+		const first = bundle.find(
+			({ kind, apiVersion }) => kind.startsWith('kubeadm/') && apiVersion !== '' && !isPlaceholder(apiVersion),
+		);
 		const site = fieldAt(root, 'apiVersion');
 		if (first && site && first.apiVersion !== root.document.apiVersion) {
 			const own = bundle.filter(({ kind }) => kind.startsWith('kubeadm/')).map(({ apiVersion }) => apiVersion);

@@ -16,6 +16,7 @@ export default configCheck({
 		'Use hours, minutes and seconds, for example "24h0m0s". Days are not supported. For a time, use the format 2030-01-31T12:00:00Z.',
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'cluster-api/'],
+	readsBranches: true,
 	*each(root, around) {
 		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
 		const severity = () => (componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error');

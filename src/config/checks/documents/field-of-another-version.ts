@@ -14,6 +14,7 @@ export default configCheck({
 	remedy: 'Use the corresponding field of this API version, or change the API version of the document.',
 	severity: 'error',
 	kinds: ['kubeadm/', 'cluster-api/', 'kubelet/CredentialProviderConfig'],
+	readsBranches: true,
 	*each(root, around) {
 		for (const { site, name, elsewhere } of unknownFieldsOf(root)) {
 			if (elsewhere) {

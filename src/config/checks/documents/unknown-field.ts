@@ -7,10 +7,11 @@ import type { Fix } from '../../../model/fix.ts';
 import { explainArgumentItem } from '../../schema/argument-item.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
 import { shapeOf } from '../../schema/config-fields.ts';
+import { findRemoval, judgeRemoved } from '../../schema/flags/removed-fields.ts';
 import { findMisplacement } from '../../schema/misplaced-field.ts';
 import { findOwner, moveToOwner, nameSection } from '../../schema/owning-kind.ts';
 import { unknownFieldsOf, type UnknownField } from '../../schema/unknown-fields.ts';
-import { asUnknown, isTypo, schemaGapOf, unversioned } from '../../schema/coverage.ts';
+import { asUnknown, isTypo, schemaGapOf, unversioned, type Gap } from '../../schema/coverage.ts';
 
 /**
  * Cluster API adds fields in every release, and these tables can be older. The API server ignores unknown fields in an
@@ -26,12 +27,17 @@ export default configCheck({
 	// Source: kubeadm's loadConfig and its strict decoder.
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'cluster-api/', 'talos'],
+	readsBranches: true,
 	*each(root, around) {
-		const isTalos = root.document.kind === 'talos';
 		const explained = new Set<string>();
 		for (const field of unknownFieldsOf(root)) {
 			const { site, elsewhere } = field;
 			if (elsewhere || explained.has(site.path.join())) {
+				continue;
+			}
+			const removed = findRemoval(site);
+			if (removed !== undefined) {
+				yield* judgeRemoved(site, removed, around);
 				continue;
 			}
 			const { message, fix, remedy, following = [], isKnownName, isMistyped } = explain(field, around);
@@ -47,15 +53,23 @@ export default configCheck({
 				severity: isMild ? 'warning' : 'error',
 				...(remedy && { remedy }),
 			});
-			const gap = isMild || isKnownName ? undefined : isTalos ? unversioned('Talos') : schemaGapOf(around);
-			// The API version selects the table. Those of kubeadm are complete for old releases, too.
-			const isCovered =
-				(gap?.kind === 'unversioned' && !isTalos) ||
-				(gap?.kind === 'older' && root.document.kind.startsWith('kubeadm/'));
-			yield asUnknown(problem, isCovered ? undefined : gap, isMistyped);
+			yield asUnknown(problem, isMild || isKnownName ? undefined : findGap(root.document.kind, around), isMistyped);
 		}
 	},
 });
+
+/** The API version selects the table. Those of kubeadm are complete for old releases, too, but not those of the documents beside them. */
+function findGap(kind: string, around: Surroundings): Gap | undefined {
+	if (kind === 'talos') {
+		return unversioned('Talos');
+	}
+	const gap = schemaGapOf(around);
+	if (kind.startsWith('kubeadm/')) {
+		return gap?.kind === 'newer' ? gap : undefined;
+	}
+	const isOld = around.bundle.some(({ apiVersion }) => /^kubeadm.*(?:alpha\d|beta[12])$/.test(apiVersion));
+	return gap?.kind === 'unversioned' && !isOld ? undefined : gap;
+}
 
 interface Explanation {
 	readonly message: string;

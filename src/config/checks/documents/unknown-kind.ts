@@ -1,5 +1,6 @@
+import type { Problem } from '../../../model/finding.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { fieldAt, problemAt, setFix } from '../../analysis/config-tree.ts';
+import { fieldAt, problemAt, setFix, type Site } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
 import { apiVersionsOf, kindsOf, knownApiVersions } from '../../schema/config-fields.ts';
@@ -21,6 +22,11 @@ export default configCheck({
 		// For the kubelet, another rule reports a kind with the wrong version.
 		const isElsewhere = kind.startsWith('kubelet/') && apiVersionsOf('kubelet.config.k8s.io', name).length > 0;
 		if (site && !isElsewhere && name !== '' && kinds.length > 0 && !kinds.includes(name)) {
+			const problemOfGroup = judgeGroup(root, name);
+			if (problemOfGroup) {
+				yield problemOfGroup;
+				return;
+			}
 			const meant = nearest(name, kinds);
 			// Only the tables of kubeadm have all kinds of their group.
 			const isOfOtherGroup = knownApiVersions.some(each => kindsOf(each).includes(name));
@@ -39,3 +45,17 @@ export default configCheck({
 		}
 	},
 });
+
+/** A kind that another group has is meant as written, and its `apiVersion` was copied. */
+function judgeGroup(root: Site, name: string): Problem | undefined {
+	const { apiVersion } = root.document;
+	const site = fieldAt(root, 'apiVersion');
+	const meant = knownApiVersions.findLast(each => each.startsWith('kube') && kindsOf(each).includes(name));
+	if (!site || meant === undefined || meant.split('/')[0] === apiVersion.split('/')[0]) {
+		return undefined;
+	}
+	return problemAt(site, t('{0} has no kind "{1}".', apiVersion, name), {
+		fix: setFix(t('Use "{0}"', meant), site, meant),
+		remedy: t('Use "{0}".', meant),
+	});
+}

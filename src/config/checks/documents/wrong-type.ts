@@ -15,6 +15,7 @@ export default configCheck({
 	remedy: 'Add or remove the quotes, or set a value of the right type.',
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'cluster-api/'],
+	readsBranches: true,
 	*each(root, around) {
 		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
 		for (const mismatch of shape ? mismatchesOf(root, shape) : []) {

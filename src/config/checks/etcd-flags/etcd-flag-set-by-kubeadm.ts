@@ -3,7 +3,9 @@ import { problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
 import { parseAddress } from '../../../base/formats/ip.ts';
 import { parseUrl, type Url } from '../../../base/formats/url.ts';
-import { effectiveComponents } from '../../kubeadm/effective-components.ts';
+import { etcdFlags, type DefaultFlags } from '../../kubeadm/default-flags.ts';
+import { effectiveComponents, findConfiguration } from '../../kubeadm/effective-components.ts';
+import { unknown } from '../../kubeadm/value.ts';
 import { settingOf } from '../../schema/components.ts';
 import { findUnmountedPaths } from '../../schema/etcd/etcd-mounts.ts';
 import { findMemberListProblems } from '../../schema/etcd/initial-cluster.ts';
@@ -43,8 +45,9 @@ export default configCheck({
 			const marked = [...findMemberListProblems(process), ...findUnmountedPaths(process)].map(({ anchor }) =>
 				anchor?.kind === 'field' ? anchor.path.join() : '',
 			);
-			for (const { flag, nameSite, namePart, site } of settings) {
-				if (own.has(flag) && !marked.includes(site.path.join())) {
+			const defaults = etcdFlags(findConfiguration(around), unknown('version'));
+			for (const { flag, nameSite, namePart, site, text } of settings) {
+				if (own.has(flag) && !isSameOnAll(defaults[flag], text) && !marked.includes(site.path.join())) {
 					yield problemAt(nameSite, t('kubeadm sets "{0}" itself, with a different value for each member.', flag), {
 						part: namePart,
 					});
@@ -62,6 +65,10 @@ export default configCheck({
 		}
 	},
 });
+
+function isSameOnAll(ofKubeadm: DefaultFlags[string], text: string | undefined): boolean {
+	return typeof ofKubeadm === 'object' && ofKubeadm.onOtherNodes === undefined && ofKubeadm.text === text;
+}
 
 /** Whether a URL has an IP address or the loopback address, and none of `listenUrls` serves it. */
 function isUnserved(url: string, listenUrls: string): boolean {

@@ -20,6 +20,7 @@ export default configCheck({
 	remedy: 'Correct the name, or use the replacement in this etcd version.',
 	severity: 'error',
 	kinds: flagKinds,
+	readsBranches: true,
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			yield* newerEtcd(process.version);

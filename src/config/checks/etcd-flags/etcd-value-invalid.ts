@@ -16,6 +16,7 @@ export default configCheck({
 	remedy: 'Use integers for bytes and milliseconds, durations such as 5s, and true or false.',
 	severity: 'error',
 	kinds: [...flagKinds, 'etcd-environment'],
+	readsBranches: true,
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			for (const setting of process.settings) {

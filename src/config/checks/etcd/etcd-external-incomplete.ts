@@ -32,7 +32,7 @@ export default configCheck({
 	kinds: ['kubeadm/ClusterConfiguration'],
 	*each(root) {
 		const external = fieldAt(root, 'etcd', 'external');
-		if (external?.node.kind !== 'map') {
+		if (external?.node.kind !== 'map' || external.node.isOpen) {
 			return;
 		}
 		const endpoints = fieldAt(external, 'endpoints');

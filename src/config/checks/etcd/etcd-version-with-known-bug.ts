@@ -1,3 +1,4 @@
+import { parseVersion } from '../../../base/version.ts';
 import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
@@ -17,7 +18,12 @@ export default configCheck({
 			if (!version || !versionSite || versionSite.node.kind !== 'scalar' || versionSite.node.opaque) {
 				continue;
 			}
-			const { bugs, fixedIn } = knownBugsOf(version);
+			const known = knownBugsOf(version);
+			// The remedy stays in the minor version, so the message counts what its patch releases fix.
+			const patch = parseVersion(known.patch?.version ?? '');
+			const fixed = patch ? known.bugs.filter(bug => !knownBugsOf(patch).bugs.includes(bug)) : [];
+			const { bugs, fixedIn } =
+				known.patch && fixed[0] === known.bugs[0] ? { bugs: fixed, fixedIn: known.patch.version } : known;
 			const [worst] = bugs;
 			if (worst && worst.severity !== 'info') {
 				const text = `${version.major}.${version.minor}.${version.patch}`;

@@ -5,6 +5,8 @@ import { splitHostPort } from '../../../base/formats/names.ts';
 import { parseUrl } from '../../../base/formats/url.ts';
 import { isTrue } from '../../analysis/go-scalar.ts';
 import { t } from '../../../base/localize.ts';
+import { hasControlPlane } from '../../kubeadm/render.ts';
+import { canHideFields } from '../../kubeadm/value.ts';
 
 /** A joining node needs an address of the cluster and a way to verify it. */
 export default configCheck({
@@ -14,8 +16,12 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/JoinConfiguration'],
 	wholes: true,
-	*each(root) {
+	*each(root, { bundle }) {
 		const discovery = fieldAt(root, 'discovery');
+		// Another rule reports that `kubeadm init` ignores the document.
+		if (!discovery && (hasControlPlane(bundle) || canHideFields(root))) {
+			return;
+		}
 		const token = discovery && fieldAt(discovery, 'bootstrapToken');
 		const file = discovery && fieldAt(discovery, 'file');
 		if (discovery?.node.kind === 'scalar' && discovery.node.opaque) {

@@ -21,6 +21,14 @@ export default configCheck({
 			...['', 'apply.', 'diff.', 'plan.'].map(section => `${section}kubernetesVersion`),
 		)) {
 			const { text } = site;
+			const ofPackage = /^v?(\d+\.\d+\.\d+)-(?:00?|\d+\.\d[\d.]*)$/.exec(text)?.[1];
+			if (ofPackage !== undefined) {
+				yield problemAt(site, t('"{0}" is the version of a package. kubeadm uses it as the tag of its images.', text), {
+					severity: 'warning',
+					remedy: t('Use "{0}".', `v${ofPackage}`),
+					fix: setFix(t('Use "{0}"', `v${ofPackage}`), site, `v${ofPackage}`),
+				});
+			}
 			if (!release.test(text) && !label.test(text) && !build.test(text)) {
 				const minor = /^v?(\d+\.\d+)$/.exec(text.trim())?.[1];
 				const whole = minor === undefined ? undefined : `v${minor}.0`;

@@ -28,7 +28,7 @@ export default configCheck({
 	kinds: ['kubeadm/ClusterConfiguration'],
 	*each(root, around) {
 		// Without a control-plane endpoint, kubeadm accepts only one control-plane node.
-		if (!root.document.isPart && !isSet(fieldAt(root, 'controlPlaneEndpoint'))) {
+		if ((!root.document.isPart || root.document.isUnfinished) && !isSet(fieldAt(root, 'controlPlaneEndpoint'))) {
 			return;
 		}
 		for (const component of componentsOf(root, around)) {

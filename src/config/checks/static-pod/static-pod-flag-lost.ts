@@ -1,50 +1,76 @@
-import { configCheck } from '../../analysis/config-check.ts';
-import { fieldAt, problemAt, rootOf } from '../../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../../model/facts.ts';
-import { t } from '../../../base/localize.ts';
-import { etcdProcessesOf } from '../../schema/components.ts';
-import { argumentsAt } from '../../schema/settings.ts';
-import { memoize } from '../../../base/memoize.ts';
+import type { Problem } from '../../../model/finding.ts';
+import { configCheck } from '../../analysis/config-check.ts';
+import { problemAt, rootOf, type Site } from '../../analysis/config-tree.ts';
+import { readWithPatches, type Configuration } from '../../kubeadm/configuration.ts';
+import { canHideFields } from '../../kubeadm/value.ts';
+import { folderOf } from '../../parse/document.ts';
+import { applyPatches, buildPatchedPods } from '../../patches/apply-patches.ts';
+import { readComponents } from '../../schema/read-components.ts';
+import { describeKeeping, keepSettingsFix, listCommon } from '../../upgrade/keep-settings.ts';
+import { describeKeepingField, findLostFields, readKubeletFields } from '../../upgrade/kubelet-settings.ts';
+import { describeLoss, findLostSettings } from '../../upgrade/lost-settings.ts';
+import { findNearestClusters, isAbove, isWrittenByKubeadm } from '../../upgrade/own-configuration.ts';
 
-/** Flags that any version of kubeadm writes to the etcd manifest. */
-const written =
-	/^(?:name|data-dir|(?:listen|advertise)-client-urls|(?:listen|initial-advertise)-peer-urls|listen-metrics-urls|initial-cluster(?:-state)?|(?:peer-)?(?:cert-file|key-file|trusted-ca-file|client-cert-auth)|snapshot-count|feature-gates|(?:experimental-)?watch-progress-notify-interval|experimental-initial-corrupt-check)$/;
-
-/** `kubeadm upgrade` writes the manifest again from ClusterConfiguration and patches. Manual changes are lost. */
+/** `kubeadm upgrade` writes the manifests and the file of the kubelet again from its configuration. Manual changes are lost. */
 export default configCheck({
 	id: 'config/static-pod-flag-lost',
-	title: 'Next kubeadm upgrade removes an etcd flag',
-	remedy: 'Add it to etcd.local.extraArgs in ClusterConfiguration, or to a kubeadm patch.',
-	severity: 'info',
+	title: 'Next kubeadm upgrade undoes a setting',
+	remedy: 'Add it to the configuration of kubeadm, or to a kubeadm patch.',
+	severity: 'warning',
 	comparesFiles: true,
-	kinds: ['static-pod'],
+	kinds: ['static-pod', 'kubelet/KubeletConfiguration'],
 	*each(root, around) {
-		if (!fieldAt(root, 'metadata', 'annotations', 'kubeadm.kubernetes.io/etcd.advertise-client-urls')) {
+		if (!isWrittenByKubeadm(root.document)) {
 			return;
 		}
-		const kept = keptIn(around.documents);
-		if (!kept) {
-			return;
-		}
-		for (const { settings } of etcdProcessesOf(root, around)) {
-			for (const { flag, nameSite, namePart, isVariable } of settings) {
-				if (!written.test(flag) && !kept.has(flag) && !isVariable) {
-					yield problemAt(
-						nameSite,
-						t('"{0}" is not in ClusterConfiguration, from which kubeadm regenerates the manifest.', flag),
-						{ part: namePart },
-					);
-				}
-			}
+		const { documents, targets } = around;
+		const clusters = findNearestClusters(root.document, documents);
+		const configurations = clusters.map(cluster =>
+			readWithPatches(
+				documents.filter(({ bundle }) => bundle === cluster.bundle),
+				targets,
+				documents,
+			),
+		);
+		const [first = [], ...others] = configurations.map(each =>
+			(root.document.kind === 'static-pod' ? judgePod : judgeKubelet)(root, each, documents),
+		);
+		const isOwn =
+			others.length === 0 &&
+			clusters.every(each => isAbove({ ...each, folder: folderOf(each.folder ?? '') }, root.document.folder ?? ''));
+		const isCertain = isOwn && configurations.every(each => each.isCertain);
+		for (const { fix, ...problem } of first.filter(({ message }) =>
+			others.every(all => all.some(each => each.message === message)),
+		)) {
+			yield { ...problem, ...(fix && others.length === 0 && { fix }), ...(!isCertain && { severity: 'info' }) };
 		}
 	},
 });
 
-/** Arguments for etcd in any ClusterConfiguration; undefined if there is none. */
-const keptIn = memoize((documents: readonly ConfigDocument[]) => readKept(documents).names);
+function judgePod(root: Site, configuration: Configuration, documents: readonly ConfigDocument[]): Problem[] {
+	const { cluster } = configuration;
+	const findLost = (manifest: Site) => findLostSettings(manifest, buildPatchedPods(configuration));
+	const all = findLost(root);
+	const peers = (all.length > 0 ? documents : []).filter(
+		each =>
+			isWrittenByKubeadm(each) &&
+			readComponents(rootOf(each))[0]?.name === all[0]?.component &&
+			findNearestClusters(each, documents)[0] === cluster?.document,
+	);
+	const common = listCommon([all, ...peers.map(each => findLost(rootOf(each)))]);
+	return all.map(lost =>
+		problemAt(lost.site, describeLoss(lost), {
+			remedy: describeKeeping(lost),
+			fix: cluster && common.includes(lost) ? keepSettingsFix(lost, common, cluster) : undefined,
+		}),
+	);
+}
 
-function readKept(documents: readonly ConfigDocument[]): { readonly names?: ReadonlySet<string> } {
-	const clusters = documents.filter(({ kind }) => kind === 'kubeadm/ClusterConfiguration');
-	const kept = clusters.flatMap(cluster => argumentsAt(fieldAt(rootOf(cluster), 'etcd', 'local', 'extraArgs')));
-	return clusters.length > 0 ? { names: new Set(kept.map(({ flag }) => flag)) } : {};
+function judgeKubelet(root: Site, configuration: Configuration): Problem[] {
+	const patched = applyPatches(configuration).find(({ target }) => target === 'kubeletconfiguration');
+	const kept = patched ? patched.result && rootOf(patched.result) : configuration.kubelet;
+	// Without this document, the settings of the cluster are only in its ConfigMap.
+	const lost = kept && !canHideFields(kept) ? findLostFields(root, readKubeletFields(kept)) : [];
+	return lost.map(({ site, message }) => problemAt(site, message, { part: 'key', remedy: describeKeepingField() }));
 }

@@ -1,5 +1,5 @@
 import { configCheck } from '../../analysis/config-check.ts';
-import { fieldAt, problemAt, sitesAt, textAt, textsAt, type Site } from '../../analysis/config-tree.ts';
+import { fieldAt, problemAt, setFix, sitesAt, textAt, textsAt, type Site } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
 import { notOneOf } from '../../analysis/not-one-of.ts';
 import type { Problem } from '../../../model/finding.ts';
@@ -22,6 +22,13 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['static-pod'],
 	*each(root) {
+		for (const [field, expected] of Object.entries({ apiVersion: 'v1', kind: 'Pod' })) {
+			for (const site of textsAt(root, field).filter(({ text }) => text !== expected)) {
+				yield problemAt(site, t('"{0}" does not exist. Did you mean "{1}"?', site.text, expected), {
+					fix: setFix(t('Use "{0}"', expected), site, expected),
+				});
+			}
+		}
 		for (const container of containerSites(root)) {
 			yield* judgeStrings(container);
 			yield* duplicates(container, 'volumeMounts.*.mountPath');

@@ -1,11 +1,15 @@
 import { isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { Fix, FixEdit, PlainScalar, TextEdit } from '../../../model/fix.ts';
+import { keepsBranches } from '../embedded/directives.ts';
+import { keepsHost } from '../embedded/keeps-host.ts';
+import { parseTemplate } from '../embedded/parse-template.ts';
 import { isJson } from '../yaml/as-kubernetes.ts';
 import type { ManifestDocument } from '../document.ts';
 import type { ParsedFile } from '../parse.ts';
-import { piecesOf, withPlainBreaks } from '../pieces.ts';
+import { shiftBy } from '../pieces.ts';
 import { parseWithPlaceholders } from '../placeholders.ts';
+import { listPieces, type FilePiece } from '../yaml/file-pieces.ts';
 import type { YamlValue } from '../yaml/yaml-value.ts';
 import { deleteField } from './delete.ts';
 import { writtenField, flowStyle, insert } from './insert.ts';
@@ -23,7 +27,7 @@ export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undef
 	const [first] = fix.edits;
 	if (first?.kind === 'repairLines') {
 		const edits = repairStrayLines(first.stray, /\.json$/i.test(file.source.path), file.source.text);
-		return edits.length > 0 ? edits : undefined;
+		return edits.length > 0 && !file.embedded ? edits : undefined;
 	}
 	// Also for its valid documents: their Kubernetes version can be in the invalid one.
 	if (file.problems.some(({ kind }) => kind === 'invalid')) {
@@ -45,7 +49,19 @@ export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undef
 	}
 	const { text } = file.source;
 	const result = keepingLineEnds(sorted, text);
-	return (isLines ? isSafeInLines : isSafe)(text, applyEdits(text, result)) ? result : undefined;
+	const after = applyEdits(text, result);
+	const isKept = file.embedded ? keepsHost(text, after, isSafe) : (isLines ? isSafeInLines : isSafe)(text, after);
+	return isKept && keepsTemplates(file, result) ? result : undefined;
+}
+
+function keepsTemplates({ source, configs, embedded }: ParsedFile, edits: readonly TextEdit[]): boolean {
+	const texts = configs.some(({ withBranches }) => withBranches) ? (embedded ?? [{ start: 0, text: source.text }]) : [];
+	return texts.every(({ start, text }) =>
+		keepsBranches(
+			text,
+			edits.map(edit => ({ ...edit, ...shiftBy(-start)(edit) })),
+		),
+	);
 }
 
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
@@ -79,9 +95,11 @@ function isSafeInLines(before: string, after: string): boolean {
 
 /** The number of documents that are not valid YAML. */
 function errorsIn(text: string): number {
-	const isValid = (piece: string): boolean =>
-		parseWithPlaceholders(piece)?.every(({ errors }) => errors.length === 0) === true;
-	return piecesOf(withPlainBreaks(text)).filter(piece => !isValid(piece.text)).length;
+	const isValid = (piece: FilePiece): boolean =>
+		(piece.form === 'template' ? parseTemplate : parseWithPlaceholders)(piece.text)?.every(
+			({ errors }) => errors.length === 0,
+		) === true;
+	return listPieces(text).filter(piece => !isValid(piece)).length;
 }
 
 /** A placeholder at the start of a line can stand for fields or items, which no node contains. */
@@ -105,7 +123,9 @@ function editOf(edit: FixEdit, document: ManifestDocument, file: ParsedFile): re
 	if (edit.kind === 'deleteDocument') {
 		return deleteDocument(document, text);
 	}
-	if (!root) {
+	// Directives in the value of another document are not visible in the file.
+	const hasHiddenBranches = root?.source.isEmbedded && root.source.hasBranches;
+	if (!root || (hasHiddenBranches && !['rename', 'set'].includes(edit.kind))) {
 		return undefined;
 	}
 	switch (edit.kind) {
@@ -183,7 +203,11 @@ function rename(field: YamlValue | undefined, to: string, text: string): readonl
 
 function setValue(root: YamlValue, path: YamlPath, value: PlainScalar, text: string): readonly TextEdit[] | undefined {
 	const field = root.at(...path);
-	if (!field || !isScalar(field.node) || /^[|>]/.test(text.slice(field.range().start))) {
+	// The edit does not say which of duplicate keys it means.
+	const isRepeated = path.some(
+		(step, depth) => typeof step === 'string' && root.at(...path.slice(0, depth))?.get(step, 1),
+	);
+	if (!field || isRepeated || !isScalar(field.node) || /^[|>]/.test(text.slice(field.range().start))) {
 		return undefined;
 	}
 	const range = field.range();

@@ -1,8 +1,8 @@
-import { areKubesprayGroups } from '../../analysis/relevance.ts';
+import { areKubesprayGroups, isRelevant } from '../../analysis/relevance.ts';
 import { isMostlyYaml, isYamlShaped } from '../../analysis/yaml-shape.ts';
 import { isEtcd } from '../etcd-settings.ts';
 import type { SourceFile } from '../source.ts';
-import { distinctiveKeys, groups, kubespray } from './recognized.ts';
+import { distinctiveKeys, groups, isKubesprayArgument, kubespray } from './recognized.ts';
 
 /** The first word of a line and the next one, whatever punctuation is missing or too much. */
 const entry = /^([^\S\r\n\u2028\u2029]{0,200})([^\w\n#]{0,8}?)(\w[\w.+-]*)[^\w\n]*([\w./-]*)/gm;
@@ -54,6 +54,7 @@ function hasOwnKeys(top: ReadonlySet<string>, all: ReadonlySet<string>, text: st
 		keys.some(key => distinctiveKeys.test(key)) ||
 		(top.has('token') && ['server', 'cni', 'profile'].some(key => top.has(key))) ||
 		keys.filter(key => kubespray.test(key)).length >= 2 ||
+		keys.some(isKubesprayArgument) ||
 		// Talos.
 		(top.has('machine') && (top.has('cluster') || /\bv1alpha1\b/.test(text))) ||
 		((top.has('machine') || top.has('cluster')) && (hasAny('extraArgs') || /\bv1alpha1\b/.test(text))) ||
@@ -77,4 +78,22 @@ export function isOtherFormat({ path, text }: SourceFile, kinds: readonly string
 	}
 	const isDoubtful = own.every(kind => kind === 'invalid') || /^(?:#!|```|\w.{0,200}<<-? ?["']?\w)/m.test(text);
 	return own.length === 0 || (isDoubtful && !isYamlShaped(text.split('\n')));
+}
+
+/** These often name a component, in a description, an alert or a dashboard. */
+const unrelatedKinds =
+	/^(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|Service(?:Account|Monitor)?|PrometheusRule|PodDisruptionBudget|\w+WebhookConfiguration)$/;
+
+/** Whether a file has only Kubernetes objects that no rule reads. Such files are most of a large repository, and slow to parse. */
+export function hasOnlyUnrelatedObjects(text: string): boolean {
+	return text.split('\n---').every(document => {
+		const kind = /^kind: (\w+)\r?$/m.exec(document)?.[1];
+		if (kind === undefined) {
+			return !/^[ \t]*(?!---)[^\s#]/m.test(document);
+		}
+		if (kind === 'ConfigMap') {
+			return !/(?:kubeadm|audit|config)\.k8s\.io\//.test(document);
+		}
+		return unrelatedKinds.test(kind) || !isRelevant(document);
+	});
 }

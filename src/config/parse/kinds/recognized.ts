@@ -79,7 +79,7 @@ function disablesAddon(root: YamlValue): boolean {
 	return [disabled, ...(disabled?.items() ?? [])].some(each => /\b(?:servicelb|rke2-\w+)\b/.test(each?.text() ?? ''));
 }
 
-function isKubesprayArgument(key: string): boolean {
+export function isKubesprayArgument(key: string): boolean {
 	return /^kube_(?:kubeadm_\w+_extra_args|\w*feature_gates|apiserver_(?:en|dis)able_admission_plugins)$|^kubelet_(?:node_)?custom_flags$/.test(
 		key,
 	);

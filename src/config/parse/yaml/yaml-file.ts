@@ -3,7 +3,11 @@ import { splitScript, splitWords } from '../../../base/shell/shell-words.ts';
 import type { ConfigDocument } from '../../../model/facts.ts';
 import type { YamlPath } from '../../../model/finding.ts';
 import { skippedKind } from '../../analysis/config-tree.ts';
+import { hasPatchType, mayBePatch } from '../../analysis/patch-names.ts';
 import { anchorsOf, type Anchors } from '../anchors.ts';
+import type { EmbeddedText } from '../embedded/embedded-texts.ts';
+import { parseTemplate } from '../embedded/parse-template.ts';
+import { listPieces, type FilePiece } from './file-pieces.ts';
 import type { SyntaxError } from './go-yaml-errors.ts';
 import { emptyPieces, configDocumentOf } from '../config-documents.ts';
 import { shiftedDescription, type Description } from '../description.ts';
@@ -23,7 +27,7 @@ import {
 	mayHaveVersion,
 	relatedVersions,
 } from '../parts.ts';
-import { piecesOf, shiftBy, withPlainBreaks, type Piece } from '../pieces.ts';
+import { shiftBy, type Piece } from '../pieces.ts';
 import { parseWithPlaceholders } from '../placeholders.ts';
 import type { FileProblem, Range, SourceFile } from '../source.ts';
 import { templatesAmong } from '../template.ts';
@@ -41,6 +45,7 @@ interface ParsedDocument {
 	/** It is not valid YAML, and its text has signs of a kind with rules. */
 	readonly isOursByText: boolean;
 	readonly lacksSeparator: boolean;
+	readonly hasBranches: boolean;
 	/** Cached result for the document at its position. */
 	understood?: Understood;
 }
@@ -67,7 +72,7 @@ interface Root {
 	readonly start: number;
 }
 
-interface ParsedPiece extends Piece {
+interface ParsedPiece extends FilePiece {
 	/** In a lean file, a piece is parsed each time that it is needed. */
 	readonly parsed: readonly ParsedDocument[] | 'template' | 'later';
 }
@@ -79,10 +84,14 @@ interface ReadRoot extends Understood {
 /** Parsed parts of files, so that unchanged parts need not be parsed again. */
 const piecesOfReading = new WeakMap<Reading['documents'], readonly ParsedPiece[]>();
 
-/** Reads YAML and JSON files. `former` is the result before an edit. */
-export function readYaml(file: SourceFile, former?: Reading): Reading {
-	let bundles = 0;
-	const pieces = parsePieces(withPlainBreaks(file.text), file.isLean, former && piecesOfReading.get(former.documents));
+/** Reads a file of YAML or JSON, or only the texts that are `embedded` in it. `former` is the result before an edit. */
+export function readYaml(file: SourceFile, former?: Reading, embedded: readonly EmbeddedText[] = []): Reading {
+	let bundles = embedded.length;
+	const pieces = parsePieces(
+		listPieces(file.text, embedded),
+		file.isLean,
+		former && piecesOfReading.get(former.documents),
+	);
 	const withVersions = pieces.filter(({ text }) => mayHaveVersion(text));
 	const kubernetes = relatedVersions(withVersions.flatMap(piece => rootsOf(piece) ?? []).map(({ value }) => value));
 	const readRoots = (roots: readonly Root[], first: number): ReadRoot[] =>
@@ -93,11 +102,11 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	const errorOffsets: number[] = [];
 	const read: ReadRoot[] = [];
 	let hasFields = false;
-	let template: Piece | undefined;
+	const templates: Piece[] = [];
 	for (const piece of pieces) {
 		const [roots, first] = [rootsOf(piece)?.map(root => withJsonError(root, file)), read.length];
 		if (!roots) {
-			template ??= piece;
+			templates.push(piece);
 			continue;
 		}
 		hasFields ||= roots.some(({ value }) => value.entries().length > 0);
@@ -107,11 +116,18 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 		}
 	}
 	const isBroken = errorOffsets.length > 0;
-	if (template && !hasFields && !isBroken) {
-		return { ...nothingRead, problems: [{ path: file.path, kind: 'template' }] };
+	const [template] = templates;
+	const listed = templates.find(
+		({ text }) => hasPatchType(file.path) || mayHaveRules(text.replace(/^[ \t#]*\{[{%].*/gm, '')),
+	);
+	// A patch that was not read must still stand for its unknown result.
+	if (template && !hasFields && !isBroken && !mayBePatch(file.path)) {
+		return { ...nothingRead, problems: listed ? [{ path: file.path, kind: 'template' }] : [] };
 	}
+	const isHost = embedded.length > 0;
 	if (
 		isBroken &&
+		!isHost &&
 		isOtherFormat(
 			file,
 			read.map(({ config }) => config.kind),
@@ -119,14 +135,9 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	) {
 		return nothingRead;
 	}
-	const comments = emptyPieces(file.text).map((range, index) => emptyDocument(file, range, index));
-	const problems: FileProblem[] = isBroken
-		? [{ path: file.path, kind: 'invalid', line: positionIn(file, errorOffsets[0] ?? 0).line }]
-		: [];
+	const comments = isHost ? [] : emptyPieces(file.text).map((range, index) => emptyDocument(file, range, index));
+	const problems = [...listProblem(file, 'invalid', errorOffsets[0]), ...listProblem(file, 'template', listed?.start)];
 	const all = [...read, ...comments, ...(template ? [skippedDocument(file, template)] : [])];
-	if (template) {
-		problems.push({ path: file.path, kind: 'template', line: positionIn(file, template.start).line });
-	}
 	const documents = all.map(each => each.document);
 	piecesOfReading.set(documents, pieces);
 	return {
@@ -137,29 +148,39 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	};
 }
 
+function listProblem(file: SourceFile, kind: FileProblem['kind'], offset: number | undefined): FileProblem[] {
+	return offset === undefined ? [] : [{ path: file.path, kind, line: positionIn(file, offset).line }];
+}
+
 function withJsonError(root: Root, file: SourceFile): Root {
 	const error = root.start === 0 && root.errors.length === 0 && strictJsonError(root.value, file);
 	return error ? { ...root, errors: [error] } : root;
 }
 
 /** Reuses parsed parts with the same text, each one once and in order. */
-function parsePieces(text: string, isLean = false, former: readonly ParsedPiece[] = []): ParsedPiece[] {
+function parsePieces(pieces: readonly FilePiece[], isLean = false, former: readonly ParsedPiece[] = []): ParsedPiece[] {
 	const known = Map.groupBy(former.filter(({ parsed }) => Array.isArray(parsed)).reverse(), piece => piece.text);
-	const pieces = piecesOf(text);
-	const templates = templatesAmong(pieces);
 	return pieces.map(piece => {
-		if (templates.has(piece)) {
-			return { ...piece, parsed: 'template' };
-		}
-		const parsed = isLean ? 'later' : (known.get(piece.text)?.pop()?.parsed ?? parseDocuments(piece.text));
-		return { ...piece, parsed: parsed ?? 'template' };
+		const same = known.get(piece.text)?.pop();
+		const kept = same?.form === piece.form && same.isPart === piece.isPart ? same.parsed : undefined;
+		return { ...piece, parsed: isLean ? 'later' : (kept ?? parsePiece(piece) ?? 'template') };
 	});
 }
 
-/** Undefined for a template. */
-function rootsOf({ start, text, parsed }: ParsedPiece): Root[] | undefined {
-	const documents = parsed === 'later' ? parseDocuments(text) : parsed;
-	return documents === 'template' ? undefined : documents?.map(each => rootOf(each, shiftBy(start), 0, start));
+function parsePiece({ text, form, bundle, isPart }: FilePiece): ParsedDocument[] | undefined {
+	const documents = form === 'skipped' ? undefined : parseDocuments(text, form === 'template');
+	// The host can add what is missing, and remove what is too much.
+	const isChanged = bundle > 0 && (isPart || /[$`\\\t]|\{\{/.test(text));
+	return isChanged && documents?.some(({ errors }) => errors.length > 0) ? undefined : documents;
+}
+
+/** Undefined for a template that cannot be read. */
+function rootsOf(piece: ParsedPiece): Root[] | undefined {
+	const { start, parsed, bundle, isPart } = piece;
+	const documents = parsed === 'later' ? parsePiece(piece) : parsed;
+	return documents === 'template'
+		? undefined
+		: documents?.map(each => ({ ...rootOf(each, shiftBy(start), bundle, start), ...(isPart && { part: {} }) }));
 }
 
 /** Apart from `readYaml`, whose variables would keep the syntax tree in memory. */
@@ -200,6 +221,7 @@ function understand(document: ManifestDocument, root: Root, { path, text }: Sour
 	const config = {
 		...configDocumentOf(id, value, context),
 		...(stray && { stray }),
+		...(parsed && part && { isUnfinished: true as const }),
 		...(root.lacksSeparator && { lacksSeparator: root.lacksSeparator }),
 	};
 	const isCluster = config.kind === 'kubeadm/ClusterConfiguration';
@@ -233,8 +255,8 @@ function skippedDocument(file: SourceFile, { start }: Piece): ReturnType<typeof 
 }
 
 /** Undefined if the text is not YAML until its placeholders are replaced. */
-function parseDocuments(text: string): ParsedDocument[] | undefined {
-	const documents = parseWithPlaceholders(text);
+function parseDocuments(text: string, hasBranches = false): ParsedDocument[] | undefined {
+	const documents = hasBranches ? parseTemplate(text) : parseWithPlaceholders(text);
 	const isOurs = documents?.some(({ errors }) => errors.length > 0) === true && mayHaveRules(text);
 	return documents?.flatMap(({ document, errors }) =>
 		(errors.length > 0 ? [document.contents] : splitJoinedDocuments(document.contents)).map((contents, index) => ({
@@ -244,14 +266,15 @@ function parseDocuments(text: string): ParsedDocument[] | undefined {
 			errors,
 			isOursByText: isOurs && errors.length > 0,
 			lacksSeparator: index > 0,
+			hasBranches,
 		})),
 	);
 }
 
 function rootOf(parsed: ParsedDocument, toFile: YamlSource['toFile'], bundle: number, start?: number): Root {
-	const { text, contents, anchors, errors } = parsed;
+	const { text, contents, anchors, errors, hasBranches } = parsed;
 	return {
-		value: new YamlValue({ text, anchors, toFile, isEmbedded: start === undefined }, contents),
+		value: new YamlValue({ text, anchors, toFile, isEmbedded: start === undefined, hasBranches }, contents),
 		bundle,
 		errors: errors.map(error => ({ ...error, ...toFile(error) })),
 		...(parsed.lacksSeparator && { lacksSeparator: true }),
@@ -278,7 +301,7 @@ function unfoldWith(root: Root, depth: number, how: Unfolding): Root[] {
 				? (root.value.get('items')?.items() ?? []).map(value => ({ ...withoutParsed(root), value }))
 				: [
 						...pluginConfigurations(root, kind),
-						...embedded(root.value, kind, how),
+						...readValues(root.value, kind, how),
 						...patches(root.value, how),
 						...parts(root.value, how),
 					];
@@ -297,7 +320,7 @@ function pluginConfigurations(root: Root, kind: string): Root[] {
 	return found.flatMap(value => (value?.get('apiVersion') ? [{ ...withoutParsed(root), value }] : []));
 }
 
-function embedded(root: YamlValue, kind: string, { nextBundle, kubernetes }: Unfolding): Root[] {
+function readValues(root: YamlValue, kind: string, { nextBundle, kubernetes }: Unfolding): Root[] {
 	const values = kind === 'ConfigMap' ? (root.get('data')?.entries() ?? []) : [];
 	const texts = [...values.map(([, value]) => value), ...kubeadmFilesOf(root)];
 	return texts.flatMap(value => {
@@ -336,7 +359,7 @@ function parts(root: YamlValue, { nextBundle, kubernetes }: Unfolding): Root[] {
 }
 
 function embeddedRoots(text: string, value: YamlValue, bundle: number): Root[] {
-	const documents = templatesAmong([{ text }]).size > 0 ? [] : (parseDocuments(text) ?? []);
+	const documents = parseDocuments(text, templatesAmong([{ text }]).size > 0) ?? [];
 	return documents.map(parsed => rootOf(parsed, value.innerToFile(), bundle));
 }
 

@@ -11,6 +11,8 @@ export interface YamlSource {
 	readonly toFile: (range: Range) => Range;
 	/** Whether the text is the value of a field in another document. */
 	readonly isEmbedded: boolean;
+	/** Whether it is a template with conditions or loops. */
+	readonly hasBranches?: boolean;
 }
 
 /** Maximum depth for finding the first scalar of a node. */

@@ -83,6 +83,9 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 				nearest(key, keys) ?? keys.join('", "'),
 			);
 		}
+		if (/^-[\d.]*[1-9]/.test(value.trim()) && !value.endsWith('%')) {
+			return t('"{0}" is too small. The minimum is {1}.', value.trim(), 0);
+		}
 		if (keys !== evictionSignals || type !== 'quantity' || !value.endsWith('%')) {
 			return typeProblem(type, value.trim());
 		}

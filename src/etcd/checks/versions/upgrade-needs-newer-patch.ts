@@ -2,19 +2,10 @@ import { etcdImage } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { ofCluster } from '../../analysis/cluster.ts';
 import { answered, subjectOf } from '../../../model/reply.ts';
-import { compareVersions, minorOf, type Version } from '../../../base/version.ts';
+import { compareVersions, minorOf } from '../../../base/version.ts';
+import { upgradeSteps } from '../../analysis/known-bugs.ts';
 import { versionGroupsOf } from '../../analysis/version-groups.ts';
 import { t } from '../../../base/localize.ts';
-
-/**
- * The oldest patch release from which an upgrade to the next minor version is safe, and the one that etcd recommends.
- * Sources: etcd's blog on zombie members (3.5.26) and its upgrade guide to 3.6 (3.5.32); the announcement of 3.7
- * (3.6.11).
- */
-const steps: Readonly<Record<string, { readonly needs: Version; readonly advised: string; readonly next: number }>> = {
-	'3.5': { needs: { major: 3, minor: 5, patch: 26 }, advised: '3.5.32', next: 6 },
-	'3.6': { needs: { major: 3, minor: 6, patch: 11 }, advised: '3.6.11', next: 7 },
-};
 
 /** The newest minor version, from which no upgrade exists. */
 const newestMinor = 7;
@@ -31,7 +22,7 @@ export default check({
 	*run({ statuses }) {
 		const groups = versionGroupsOf(yield* answered(ofCluster(statuses, statuses), 'statuses'));
 		for (const { text, version, names, replies } of groups) {
-			const step = steps[minorOf(version)];
+			const step = upgradeSteps[minorOf(version)];
 			if (version.minor > newestMinor) {
 				yield { unknown: t('etcd {0} is newer than this version of Quorum.', text), missing: ['statuses'] };
 			}

@@ -118,6 +118,13 @@ describe('lint --fix', () => {
 		assert.equal(fixed(pod('etcd', '3.6.5', '--data-dir=/a', '--data-dir=/b')), pod('etcd', '3.6.5', '--data-dir=/b'));
 	});
 
+	it('does not give the value of an earlier key to the one in effect', () => {
+		assert.equal(
+			fixed(etcdFile('snapshot-count: "100"', 'snapshot-count: 10000'), { etcd: '3.6.5' }),
+			etcdFile('snapshot-count: 10000'),
+		);
+	});
+
 	it('migrates only for a release that the files agree on', () => {
 		const isMigrated = (...versions: string[]) =>
 			fixed(

@@ -82,7 +82,7 @@ describe('a document that its program does not read as it is', () => {
 				'kubeletconfiguration0+merge.yaml':
 					'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: x\n',
 			},
-			/patch for kubeadm/,
+			/for this patch was not found/,
 		],
 		'a here-document': [{ 'k.yaml': `cat <<EOF > kubeadm.yaml\n${faulty}EOF\n` }, /notes or a script/],
 		'a command after it': [{ 'k.yaml': `${faulty}\nkubeadm init --config k.yaml\n` }, /"kubeadm"/],

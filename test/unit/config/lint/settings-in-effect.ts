@@ -34,6 +34,12 @@ function read(value: unknown, path: string, settings: Settings): void {
 		set(path, value, settings);
 	} else if (Array.isArray(value) && /\/(?:command|args|extraArgs\/\w+)$/.test(path)) {
 		readWords(value.map(String), path, settings);
+	} else if (Array.isArray(value) && /-arg\+?$/.test(path)) {
+		readWords(
+			value.map(word => String(word).replace(/^-*/, '--')),
+			path,
+			settings,
+		);
 	} else if (Array.isArray(value) && /[eE]xtraArgs$/.test(path) && value.every(item => item?.name)) {
 		value.forEach(({ name, value: text }) => read(text, `${path}/${name}`, settings));
 	} else if (value) {

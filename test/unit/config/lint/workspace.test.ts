@@ -68,7 +68,7 @@ describe('readManifests', () => {
 
 	it('notes skipped and invalid files, and a folder without matching ones', async () => {
 		write('large.yaml', ' '.repeat(1024 * 1024 + 1));
-		write('chart.yaml', 'etcd: {{ if .x }}');
+		write('chart.yaml', 'kind: ClusterConfiguration\netcd: {{ if .x }}');
 		write('broken.yaml', 'etcd:\n  - [');
 		symlinkSync(join(folder, 'gone'), join(folder, 'link.yaml'));
 		const { notes, specs } = await openWorkspace([folder], signal);

@@ -67,9 +67,18 @@ describe('placeholders and templates', () => {
 		'a condition that is valid YAML': '    preKubeadmCommands:\n    - a\n      {{- if .b }}\n    - b\n      {{- end }}',
 		'a loop of Jinja': '    preKubeadmCommands:\n{% for a in b %}\n    - {{ a }}\n{% endfor %}',
 		'a loop that starts after a key': '    preKubeadmCommands: {{ range .a }}\n    - {{ . }}{{ end }}',
-		'inserted lines': '    ntp: {{ toYaml .a | nindent 6 }}\n      enabled: true',
 		'a directive at the margin of a block':
 			'    preKubeadmCommands:\n    - |\n      a\n{{ if .b }}\n      b\n{{ end }}',
+	})) {
+		it(`checks the literal part of a document with ${name}`, () => {
+			assert.deepEqual(problems(plane(more)), misspelled);
+			assert.deepEqual(notes(plane(more)), []);
+		});
+	}
+
+	for (const [name, more] of Object.entries({
+		'inserted lines': '    ntp: {{ toYaml .a | nindent 6 }}\n      enabled: true',
+		'quotes of a shell': '    format: "$name"-config',
 		'an inserted comma': '    preKubeadmCommands: ["a"{{ more }}]',
 		'inserted indentation': '${INDENT}- a',
 	})) {
@@ -82,10 +91,10 @@ describe('placeholders and templates', () => {
 		});
 	}
 
-	it('skips the documents inside a condition, and checks those after it', () => {
+	it('checks the documents inside a condition, and those after it', () => {
 		const cluster = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterNam: a\n';
 		const text = `{% if a %}\n---\n${cluster}---\n{% endif %}\n---\n${plane('')}`;
-		assert.deepEqual(problems(text), misspelled);
+		assert.deepEqual(problems(text), [...misspelled, 'config/unknown-field clusterNam: a']);
 	});
 
 	it('does not miss an object that a skipped document can be', () => {

@@ -52,6 +52,7 @@ const ofTestsOfTheirOwn = new Set([
 	'kubernetes/no-backup-known',
 	'kubernetes/static-pod-file-differs',
 	'kubernetes/kubeadm-file-differs',
+	'kubernetes/upgrade-undoes-setting',
 ]);
 
 /** These report missing objects, so they fail for an empty cluster. */

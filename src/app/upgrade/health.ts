@@ -1,0 +1,52 @@
+import { forFrontEnd } from '../../base/front-end.ts';
+import { t } from '../../base/localize.ts';
+import { findingsOf } from '../../engine/report.ts';
+import { describeUnseen, toItem, type Upgrade, type UpgradeResult } from './upgrade.ts';
+
+/** An upgrade restarts each member and drains each node, so these warnings would become outages or stop it. */
+const blocking =
+	/^etcd\/(?:quorum-at-risk|member-unreachable|member-not-started)$|^kubernetes\/(?:disruption-budget-blocks|disruption-budgets-overlap|control-plane-pod-not-ready)$/;
+
+/** Faults of applications are no reason to wait. */
+const ofControlPlane =
+	/^(?:etcd|host|config)\/|^kubernetes\/(?:etcd-|api-server-|control-plane-|leader-|node-not-ready|node-lease|storage-near|webhook-|cluster-dns|administrator)/;
+
+const ofCertificates =
+	/^(?:etcd|host)\/certificate-expire|^kubernetes\/(?:api-server|client|distribution)-certificates?-expire/;
+
+/** Whether the cluster is fit for an upgrade now. */
+export function* checkHealth(upgrade: Upgrade): Generator<UpgradeResult> {
+	if (!upgrade.diagnosis) {
+		yield t('The cluster: its state, the versions of its nodes, and the APIs that its clients call.');
+		return;
+	}
+	// The remedy of a symptom can be wrong for its cause.
+	const remedy = forFrontEnd({
+		commandLine: t('Repair the cluster first. `quorum diagnose` names the cause and the steps.'),
+		editor: t('Repair the cluster first. Its page names the cause and the steps.'),
+	});
+	for (const finding of findingsOf(upgrade.diagnosis).filter(({ isHygiene }) => !isHygiene)) {
+		const { check, severity } = finding;
+		if (blocking.test(check) || (severity === 'error' && ofControlPlane.test(check))) {
+			yield { ...toItem('health', finding), severity: 'error', ...(!check.includes('budget') && { remedy }) };
+		} else if (ofCertificates.test(check) || check === 'etcd/quota-near-limit') {
+			yield toItem('health', finding);
+		}
+	}
+	yield* describeUnseen(upgrade, 'etcd/quorum-at-risk', t('The quorum of etcd'));
+	yield* describeUnseen(upgrade, 'kubernetes/api-server-certificate-expires', t('Certificates'));
+	yield* describeUnseen(upgrade, 'kubernetes/disruption-budget-blocks', 'PodDisruptionBudgets');
+}
+
+export function* checkBackup({ diagnosis, facts }: Upgrade): Generator<UpgradeResult> {
+	const verdict = diagnosis?.verdicts.find(({ check }) => check === 'etcd/no-recent-snapshot')?.verdict;
+	if (diagnosis && verdict?.kind !== 'passed' && facts.etcdAccess?.distribution !== 'managed') {
+		const known = verdict?.kind === 'failed' ? verdict.findings[0]?.message : undefined;
+		yield {
+			stage: 'backup',
+			severity: 'warning',
+			message: known ?? t('Quorum knows no recent snapshot of this cluster.'),
+			remedy: t('Save a snapshot of etcd just before the upgrade, and keep it outside the cluster.'),
+		};
+	}
+}

@@ -1,0 +1,167 @@
+import { forFrontEnd } from '../../base/front-end.ts';
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { rootOf } from '../../config/analysis/config-tree.ts';
+import { readWithPatches, type Configuration } from '../../config/kubeadm/configuration.ts';
+import type { StaticPod } from '../../config/kubeadm/static-pods.ts';
+import { lintParsed } from '../../config/lint/lint.ts';
+import type { ParsedFile } from '../../config/parse/manifest-set.ts';
+import { applyPatches, buildPatchedPods } from '../../config/patches/apply-patches.ts';
+import { readPatchDirectory } from '../../config/patches/find-patches.ts';
+import { listPatchSets } from '../../config/patches/patch-sets.ts';
+import { keepSettingsFix, listCommon } from '../../config/upgrade/keep-settings.ts';
+import { readKubeletFields } from '../../config/upgrade/kubelet-settings.ts';
+import { findNearestClusters, isWrittenByKubeadm } from '../../config/upgrade/own-configuration.ts';
+import { findingsOf } from '../../engine/report.ts';
+import { componentIn, machinesOf } from '../../host/analysis/machine.ts';
+import { componentOf } from '../../kubernetes/analysis/pods.ts';
+import { findPodLosses } from '../../kubernetes/analysis/upgrade/node-settings.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { Fix } from '../../model/fix.ts';
+import { describeUnseen, toItem, type Upgrade, type UpgradeResult } from './upgrade.ts';
+
+/** The settings on the nodes that kubeadm will not write again. */
+export function* checkUndone(upgrade: Upgrade): Generator<UpgradeResult> {
+	const documents = upgrade.files.flatMap(({ configs }) => configs);
+	const directories = new Set(
+		documents
+			.filter(({ kind, isPart }) => !isPart && !kind.includes('Upgrade'))
+			.flatMap(each => readPatchDirectory(each) ?? []),
+	);
+	for (const directory of directories) {
+		yield {
+			stage: 'undone',
+			severity: 'warning',
+			message: t('kubeadm upgrade does not remember the patches in {0}.', directory),
+			remedy: t('Give --patches to the upgrade of each node.'),
+		};
+	}
+	yield* upgrade.diagnosis ? checkCluster(upgrade) : checkFiles(upgrade.files, upgrade);
+}
+
+function describeRest(): string {
+	return t('Other manual changes of the manifests, such as variables, resources, probes and removed flags.');
+}
+
+function* checkFiles(files: readonly ParsedFile[], { settings, diagnosis }: Upgrade): Generator<UpgradeResult> {
+	const documents = files.flatMap(({ configs }) => configs);
+	const clusters = new Set(documents.filter(isWrittenByKubeadm).flatMap(each => findNearestClusters(each, documents)));
+	if (clusters.size === 0) {
+		yield t('Manual changes on the nodes: this needs their manifests and the ClusterConfiguration.');
+		return;
+	}
+	const { report } = lintParsed(files, { settings, targets: {}, now: 0 });
+	for (const { key: _key, ...finding } of findingsOf(report).filter(
+		({ check }) => check === 'config/static-pod-flag-lost',
+	)) {
+		yield { ...toItem('undone', finding), severity: finding.severity === 'info' && !diagnosis ? 'warning' : 'error' };
+	}
+	yield {
+		stage: 'undone',
+		severity: 'warning',
+		message: t('kubeadm upgrades from the ConfigMaps kubeadm-config and kubelet-config, not from these files.'),
+		remedy: t('Make sure that they have the same settings.'),
+	};
+	for (const { name } of [...clusters]
+		.flatMap(cluster => listPods(cluster, documents))
+		.filter(({ isOpen }) => isOpen)) {
+		yield t('Manual changes of {0}: its configuration has a part that is not known.', name);
+	}
+	yield describeRest();
+}
+
+function listPods(cluster: ConfigDocument, documents: readonly ConfigDocument[]): readonly StaticPod[] {
+	return buildPatchedPods(
+		readWithPatches(
+			documents.filter(({ bundle }) => bundle === cluster.bundle),
+			{},
+			documents,
+		),
+	);
+}
+
+/** Whether one of the user's patches sets the same value. The cluster has no record of them. */
+function isPatched({ data = {} }: Finding, { files, clusterFiles, facts }: Upgrade): boolean {
+	const config = facts.kubeadmConfig?.config;
+	const kubelets = clusterFiles
+		.flatMap(({ configs }) => configs)
+		.filter(each => isWrittenByKubeadm(each) && each.kind !== 'static-pod');
+	const isLostWith = (configuration: Configuration): boolean => {
+		if (data['program'] === 'kubelet') {
+			const read = (document: ConfigDocument | undefined) =>
+				document && readKubeletFields(rootOf(document))[String(data['field'])];
+			const { before, result } =
+				applyPatches(configuration).find(({ target }) => target === 'kubeletconfiguration') ?? {};
+			return read(before) === read(result) || kubelets.some(each => (read(each) ?? read(result)) !== read(result));
+		}
+		const losses = config ? findPodLosses(config, facts.pods?.objects ?? [], configuration.patchFiles) : [];
+		return losses.some(({ settings }) =>
+			settings.some(({ component, kind, name }) => component === data['program'] && name === data[kind]),
+		);
+	};
+	return listPatchSets(
+		files.flatMap(({ configs }) => configs),
+		{},
+	).some(({ configuration }) => !isLostWith(configuration));
+}
+
+function* checkCluster(upgrade: Upgrade): Generator<UpgradeResult> {
+	const { diagnosis, facts } = upgrade;
+	const id = 'kubernetes/upgrade-undoes-setting';
+	const config = facts.kubeadmConfig?.config;
+	const unseen = describeUnseen(upgrade, id, t('Manual changes on the nodes'));
+	if (!diagnosis || !config || unseen.length > 0 || findPodLosses(config, facts.pods?.objects ?? []).length === 0) {
+		yield* unseen;
+		yield* checkFiles([...upgrade.files, ...upgrade.clusterFiles], upgrade);
+		return;
+	}
+	for (const finding of findingsOf(diagnosis).filter(({ check }) => check === id)) {
+		const fix = findFix(finding, upgrade);
+		yield {
+			...toItem('undone', finding),
+			...(isPatched(finding, upgrade)
+				? { remedy: t('Give --patches to the upgrade of each node.') }
+				: { severity: 'error', ...(fix && { fix }) }),
+		};
+	}
+	for (const { name, component } of findPodLosses(config, facts.pods?.objects ?? []).flatMap(
+		({ undecided }) => undecided,
+	)) {
+		yield t('Whether the ConfigMap kubeadm-config has each value of {0} of {1}.', `--${name}`, component);
+	}
+	const read = config.kubeletFields
+		? machinesOf(facts.hosts ?? []).filter(
+				({ state }) =>
+					componentIn(state, 'kubelet')?.health?.outcome === 'ok' &&
+					state.files.some(({ use }) => use === 'kubelet-config'),
+			)
+		: [];
+	const unread = (facts.nodes?.objects ?? [])
+		.map(({ metadata }) => metadata.name)
+		.filter(node => !read.some(({ name, state }) => (state.nodeName ?? name) === node));
+	if (unread.length > 0) {
+		yield forFrontEnd({
+			commandLine: t('The files of the kubelet on {0}. To read them, use --ssh.', namesOf(unread)),
+			editor: t('The files of the kubelet on {0}. To read them, run Check the Nodes first.', namesOf(unread)),
+		});
+	}
+	yield describeRest();
+}
+
+/** Changes the one ClusterConfiguration that the user has for the cluster. */
+function findFix({ data = {} }: Finding, { facts, files }: Upgrade): Fix | undefined {
+	const config = facts.kubeadmConfig?.config;
+	const [cluster, other] = files
+		.flatMap(({ configs }) => configs)
+		.filter(({ kind, isPart }) => kind === 'kubeadm/ClusterConfiguration' && !isPart);
+	if (!config || !cluster || other) {
+		return undefined;
+	}
+	const ofNodes = findPodLosses(config, facts.pods?.objects ?? [])
+		.filter(({ pod }) => componentOf(pod) === data['program'])
+		.map(({ settings }) => settings);
+	const common = listCommon(ofNodes);
+	const lost = common.find(({ kind, name }) => data[kind] === name);
+	return lost && keepSettingsFix(lost, common, rootOf(cluster));
+}

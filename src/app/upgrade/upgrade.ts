@@ -1,0 +1,68 @@
+import { t } from '../../base/localize.ts';
+import type { Version } from '../../base/version.ts';
+import type { ParsedFile } from '../../config/parse/manifest-set.ts';
+import type { Component } from '../../config/schema/settings.ts';
+import type { Check, CheckSettings } from '../../engine/check.ts';
+import { diagnose } from '../../engine/diagnose.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { UpgradeItem, UpgradeStage } from '../../report/upgrade/upgrade-report.ts';
+
+/** A planned upgrade, with all that is known of its cluster. */
+export interface Upgrade {
+	/** The oldest release of the control plane. */
+	readonly from: Version | undefined;
+	readonly to: Version;
+	/** The image that kubeadm gives a local etcd. */
+	readonly etcdTag: string | undefined;
+	/** Those of the user. */
+	readonly files: readonly ParsedFile[];
+	/** Those of the nodes, and what the API has of them. */
+	readonly clusterFiles: readonly ParsedFile[];
+	/** Of the cluster, or else of the user's files. */
+	readonly components: readonly Component[];
+	/** Empty without a cluster. */
+	readonly facts: Partial<Facts>;
+	readonly diagnosis: Report | undefined;
+	readonly settings: CheckSettings;
+}
+
+/** An item, or a sentence that says what could not be checked. */
+export type UpgradeResult = UpgradeItem | string;
+
+export function toItem(
+	stage: UpgradeStage,
+	{ severity, message, remedy, check, key, location, fix }: Finding,
+): UpgradeItem {
+	return {
+		stage,
+		severity,
+		message,
+		remedy,
+		check,
+		...(key !== undefined && { key }),
+		...(location && { location }),
+		...(fix && { fix }),
+	};
+}
+
+/** Runs checks with the facts that the upgrade will change. */
+export function findAfterUpgrade(
+	{ facts, settings }: Upgrade,
+	checks: readonly Check[],
+	changed: Partial<Facts>,
+): Finding[] {
+	const report = diagnose(checks, { facts: { ...facts, ...changed }, gaps: {} }, settings, { name: '', takenAt: 0 });
+	// The diagnosis does not have these findings.
+	return findingsOf(report).map(({ key: _key, ...finding }) => finding);
+}
+
+/** Why the diagnosis could not run a check, after the name of what it is about. */
+export function describeUnseen({ diagnosis }: Upgrade, id: string, topic: string): string[] {
+	const verdict = diagnosis?.verdicts.find(({ check }) => check === id)?.verdict;
+	if (!diagnosis || (verdict && verdict.kind !== 'unknown')) {
+		return [];
+	}
+	return [t('{0}: {1}', topic, verdict?.reason ?? t('This data was not collected.'))];
+}

@@ -1,0 +1,161 @@
+import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
+import { fileOf } from '../analysis/belonging-together.ts';
+import { entriesOf, fieldAt, isOpaque, isSet, itemSites, rootOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { readPatchName, type PatchType } from '../analysis/patch-names.ts';
+import { createDocument, toPlain } from '../analysis/plain-tree.ts';
+import type { Configuration } from '../kubeadm/configuration.ts';
+import { buildStaticPods, type StaticPod } from '../kubeadm/static-pods.ts';
+import { readManifest, writeManifest } from './manifest.ts';
+import { applyOperation, mergePatch, PatchError } from './merge.ts';
+
+/** A document of a patch, or one operation of a JSON patch. */
+export interface PatchStep {
+	readonly site: Site;
+	readonly type: PatchType;
+}
+
+/** A manifest or the configuration of the kubelet, and what its patches make of it. */
+export interface Patched {
+	readonly target: string;
+	readonly before: ConfigDocument;
+	readonly steps: readonly (PatchStep & { readonly after: ConfigDocument })[];
+	/** Missing if a patch fails, or depends on something that is not known. */
+	readonly result?: ConfigDocument;
+	readonly failure?: { readonly site: Site; readonly reason: string };
+}
+
+const maxSteps = 100;
+/** Each `copy` can double a manifest. */
+const maxLength = 200_000;
+
+/** One entry for each target that has patches. */
+export const applyPatches = memoize((configuration: Configuration): readonly Patched[] => {
+	const { patchFiles = [], release, kubelet, imageTag } = configuration;
+	if (patchFiles.length === 0) {
+		return [];
+	}
+	const ofKubelet = kubelet
+		? toPlain(kubelet.node)
+		: { apiVersion: 'kubelet.config.k8s.io/v1beta1', kind: 'KubeletConfiguration' };
+	const bases = [
+		...buildStaticPods(configuration).map(pod => ({
+			target: pod.name,
+			before: createDocument('static-pod', writeManifest(pod, release.version.minor)),
+			// The numbers of the items depend on the node, and on the release.
+			unknownPath:
+				pod.isOpen || imageTag.isUnknown
+					? /\/(?:command|ports|volume\w+|env)\/\d|readiness/
+					: /\/(?:volume\w+|env)\/\d/,
+		})),
+		// kubeadm adds many fields to this one.
+		{
+			target: 'kubeletconfiguration',
+			before: createDocument('kubelet/KubeletConfiguration', ofKubelet),
+			unknownPath: /.\/|^remove/,
+		},
+	];
+	return bases.flatMap(({ target, before, unknownPath }) => {
+		const steps = patchFiles.flatMap(document => listSteps(document, target));
+		return steps.length === 0 ? [] : { target, before, ...applySteps(before, steps, unknownPath) };
+	});
+});
+
+function listSteps(document: ConfigDocument, target: string): PatchStep[] {
+	const name = readPatchName(fileOf(document));
+	const root = rootOf(document);
+	if ('wrong' in name || name.target !== target || (!isSet(root) && !isUnread(document))) {
+		return [];
+	}
+	const sites = name.type === 'json' && root.node.kind === 'list' ? itemSites(root) : [root];
+	return sites.map(site => ({ site, type: name.type }));
+}
+
+function applySteps(
+	before: ConfigDocument,
+	all: readonly PatchStep[],
+	unknownPath: RegExp,
+): Omit<Patched, 'target' | 'before'> {
+	const steps: Patched['steps'][number][] = [];
+	let value = toPlain(before.root);
+	for (const step of all) {
+		if (steps.length >= maxSteps || JSON.stringify(value).length > maxLength || isUnknown(step, unknownPath)) {
+			return { steps };
+		}
+		try {
+			value = applyStep(value, step);
+		} catch (error) {
+			if (error instanceof PatchError) {
+				return { steps, failure: { site: step.site, reason: error.message } };
+			}
+			throw error;
+		}
+		steps.push({ ...step, after: createDocument(before.kind, value) });
+	}
+	return { steps, result: steps.at(-1)?.after ?? before };
+}
+
+function isUnread({ errors, id }: ConfigDocument): boolean {
+	return errors.length > 0 || id.endsWith('#template');
+}
+
+function isUnknown({ site, type }: PatchStep, unknownPath: RegExp): boolean {
+	const operation = `${textAt(site, 'op') ?? ''}${textAt(site, 'path') ?? ''}`;
+	const path = operation.replace(/^(?:add|replace)/, '');
+	// A variable, a negative index, or a value that the model lacks.
+	const hasOddPath = isOpaque(fieldAt(site, 'path')) || /^test|\/-\d|kubeadm\.kubernetes/.test(path);
+	return (
+		isUnread(site.document) ||
+		isOpaque(site) ||
+		hasOpenStructure(site.node) ||
+		(type === 'json' && (hasOddPath || unknownPath.test(path)))
+	);
+}
+
+function hasOpenStructure(node: ConfigNode): boolean {
+	if (node.kind === 'map') {
+		const isOpen = ({ key, value }: (typeof node.entries)[number]): boolean =>
+			/^\$(?!patch$)/.test(key) ||
+			hasOpenStructure(value) ||
+			(/^(?:spec|containers|command|volume\w+)$/.test(key) && 'opaque' in value);
+		return node.isOpen === true || node.entries.some(isOpen);
+	}
+	return (
+		node.kind === 'list' &&
+		node.items.some(
+			item => hasOpenStructure(item) || (item.kind === 'scalar' && item.opaque === true && !item.text.startsWith('-')),
+		)
+	);
+}
+
+function applyStep(value: unknown, { site, type }: PatchStep): unknown {
+	if (type === 'json' && site.path.length === 0) {
+		throw new PatchError(t('A JSON patch must be a list of operations.'));
+	}
+	if (type !== 'json' && site.node.kind !== 'map') {
+		throw new PatchError(t('A list of operations needs "+json" in the name of its file.'));
+	}
+	return type === 'json'
+		? applyOperation(value, toPlain(site.node))
+		: mergePatch(value, toPlain(site.node), type === 'strategic');
+}
+
+/** A site and all below it. */
+export function listSitesBelow(site: Site): Site[] {
+	return [site, ...[...entriesOf(site), ...itemSites(site)].flatMap(listSitesBelow)];
+}
+
+/** The static pods as the kubelet gets them. One is open if the result of its patches is not known. */
+export const buildPatchedPods = memoize((configuration: Configuration): readonly StaticPod[] =>
+	buildStaticPods(configuration).map(pod => {
+		const patched = applyPatches(configuration).find(({ target }) => target === pod.name);
+		if (!patched?.result) {
+			return patched ? { ...pod, isOpen: true } : pod;
+		}
+		const sites = patched.steps.flatMap(({ site }) => listSitesBelow(site));
+		return readManifest(rootOf(patched.result), pod, text =>
+			sites.filter(({ node }) => node.kind === 'scalar' && node.text === text).slice(-1),
+		);
+	}),
+);

@@ -1,0 +1,56 @@
+import { memoize } from '../../base/memoize.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
+import { countCommonFolders, fileOf } from '../analysis/belonging-together.ts';
+import { fieldAt, rootOf } from '../analysis/config-tree.ts';
+import { hasPatchType, mayBePatch, readFileName } from '../analysis/patch-names.ts';
+import { compareTexts } from '../kubeadm/extra-args.ts';
+import { folderOf } from '../parse/document.ts';
+
+type Documents = readonly ConfigDocument[];
+
+/** Where a document of kubeadm has its `patches`. */
+const patchSections = [[], ['apply'], ['node']];
+
+/** The folder of patches that a document names, as written. */
+export function readPatchDirectory(document: ConfigDocument): string | undefined {
+	const sections = document.kind.startsWith('kubeadm/') ? patchSections : [];
+	const [site] = sections.flatMap(section => fieldAt(rootOf(document), ...section, 'patches', 'directory') ?? []);
+	return site?.node.kind === 'scalar' ? site.node.text : undefined;
+}
+
+export const isPatchLike = memoize(
+	(document: ConfigDocument): boolean => !document.apiVersion.startsWith('kubeadm.') && mayBePatch(fileOf(document)),
+);
+
+/** The documents that can be patches, by folder, in the order in which kubeadm applies them. */
+export const listPatchFolders = memoize((documents: Documents): ReadonlyMap<string, Documents> => {
+	const sorted = documents
+		.filter(isPatchLike)
+		.sort((a, b) => compareTexts(readFileName(fileOf(a)), readFileName(fileOf(b))));
+	return Map.groupBy(sorted, ({ folder = '' }) => folder);
+});
+
+/**
+ * The patches that a document names. Its path is one on the node, so the nearest folder of that name counts, or else the only
+ * folder with patches beside it. Undefined if they are not among the documents.
+ */
+export function findPatches(owner: ConfigDocument, documents: Documents): Documents | undefined {
+	const directory = readPatchDirectory(owner);
+	if (directory === undefined) {
+		return undefined;
+	}
+	const home = owner.folder ?? '';
+	const closeness = (folder: string): number => countCommonFolders(home, folder);
+	// Below its own folder, or beside that, as `files` is beside `templates` in a role.
+	const isNear = (folder: string): boolean =>
+		[folder, folderOf(folder), folderOf(folderOf(folder))].includes(home) ||
+		folderOf(folder).replace(/(?:^|[/\\])(?:files|templates)$/, '') === folderOf(home);
+	const folders = [...listPatchFolders(documents)].filter(([folder]) => isNear(folder));
+	const named = folders.filter(([folder]) => readFileName(folder) === readFileName(directory.replace(/\/+$/, '')));
+	const nearest = named.filter(([folder]) => named.every(([other]) => closeness(other) <= closeness(folder)));
+	const beside = folders.filter(
+		([folder, own]) => [folder, folderOf(folder)].includes(home) && own.some(each => hasPatchType(fileOf(each))),
+	);
+	const [only, rival] = nearest.length > 0 ? nearest : beside;
+	return rival ? undefined : only?.[1];
+}

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { findChangedRows, findPreviewOffset } from '../../../../src/config/editor/preview-text.ts';
+import { lintTogether } from '../../../../src/config/lint/lint-together.ts';
+import { lint } from '../../../../src/config/lint/lint.ts';
+import { renderFile } from '../../../../src/config/lint/render-file.ts';
+import { parseFile } from '../../../../src/config/parse/index.ts';
+import { findingsOf } from '../../../../src/engine/report.ts';
+import { options } from '../lint-of.ts';
+import { address, apiServer, cluster, file, init } from './files.ts';
+
+const container = (name, ...lines) =>
+	['spec:', '  containers:', `  - name: ${name}`, ...lines.map(line => `    ${line}`), ''].join('\n');
+const addFlag = flag => `- op: add\n  path: /spec/containers/0/command/-\n  value: ${flag}\n`;
+const memory = 'resources: {requests: {memory: 1Gi}}';
+
+function listFiles(patches, ...lines) {
+	return [
+		{
+			path: 'a/kubeadm.yaml',
+			text: file(init('patches: {directory: /etc/kubernetes/patches}', address('10.0.0.1')), cluster(...lines)),
+		},
+		...Object.entries(patches).map(([name, text]) => ({ path: `a/patches/${name}`, text })),
+	];
+}
+
+const describeAll = findings =>
+	findings.map(
+		({ severity, check, location }) =>
+			`${severity} ${check.slice(7)} ${location.file.split('/').at(-1)}:${location.line}`,
+	);
+const judge = files => describeAll(findingsOf(lint(files, options).report));
+
+describe('patches of kubeadm', () => {
+	for (const [title, name, text, expected, line] of [
+		['a merge patch with containers', 'etcd+merge.yaml', container('etcd', memory), 'error kubeadm-patch-invalid', 2],
+		[
+			'a command',
+			'kube-apiserver.yaml',
+			container('kube-apiserver', 'command: [--v=2]'),
+			'error kubeadm-patch-invalid',
+			4,
+		],
+		['a wrong container', 'kube-scheduler.yaml', container('scheduler', memory), 'error kubeadm-patch-invalid', 3],
+		['an unknown target', 'apiserver+strategic.yaml', 'spec: {}', 'warning kubeadm-patch-invalid', 1],
+		['an unknown extension', 'etcd+strategic.yml', 'spec: {}', 'warning kubeadm-patch-invalid', 1],
+		['an unknown type', 'etcd+strategy.yaml', 'spec: {}', 'error kubeadm-patch-invalid', 1],
+		['operations without their type', 'etcd.yaml', addFlag('--max-wals=9'), 'error kubeadm-patch-invalid', 1],
+		[
+			'a missing path',
+			'etcd+json.yaml',
+			addFlag('--max-wals=9').replace('command', 'args'),
+			'error kubeadm-patch-invalid',
+			2,
+		],
+		[
+			'a misspelled flag',
+			'kube-apiserver+json.yaml',
+			addFlag('--v=2') + addFlag('--profilng=false'),
+			'error flag-unknown',
+			6,
+		],
+		[
+			'a file without a volume',
+			'kube-apiserver+json.yaml',
+			addFlag('--audit-policy-file=/srv/a.yaml'),
+			'error apiserver-file-unmounted',
+			3,
+		],
+		['a misspelled field', 'kubeletconfiguration.yaml', 'port: 10250\nmaxPod: 5\n', 'warning unknown-field', 2],
+	]) {
+		it(`marks ${title}, also in the editor`, () => {
+			const files = listFiles({ [name]: text });
+			assert.deepEqual(judge(files), [`${expected} ${name}:${line}`]);
+			assert.deepEqual(
+				describeAll(
+					[
+						...lintTogether(
+							files.map(each => parseFile(each)),
+							options,
+						),
+					].flat(),
+				),
+				judge(files),
+			);
+		});
+	}
+
+	it('doubts only what a patch changes', () => {
+		const subnet = 'networking: {serviceSubnet: "fd00::/112"}';
+		assert.match(
+			judge(listFiles({ 'kube-apiserver.yaml': container('kube-apiserver', memory) }, subnet)).join(),
+			/^error \S+ kubeadm.yaml:\d+$/,
+		);
+		assert.deepEqual(
+			judge(listFiles({ 'kube-apiserver+json.yaml': addFlag('--advertise-address=fd01::1') }, subnet)),
+			[],
+		);
+	});
+
+	it('sees the volume that a patch adds', () => {
+		const flag = apiServer({ 'audit-policy-file': '/srv/a.yaml' });
+		const mount = `${container('kube-apiserver', 'volumeMounts: [{name: a, mountPath: /srv}]')}  volumes: [{name: a, hostPath: {path: /srv}}]\n`;
+		assert.deepEqual(judge(listFiles({ 'kube-apiserver.yaml': mount }, flag)), []);
+		assert.deepEqual(judge(listFiles({ 'etcd.yaml': container('etcd', memory) }, flag)), [
+			'error apiserver-file-unmounted kubeadm.yaml:9',
+		]);
+	});
+
+	it('leaves the patches of other tools alone', () => {
+		assert.deepEqual(judge(listFiles({ 'scheduler.yml': addFlag('--a') }).slice(1)), []);
+	});
+
+	it('renders the result with the line of the patch', () => {
+		const [config, ...patches] = listFiles({ 'etcd+json.yaml': addFlag('--max-wals=9') });
+		assert.match(renderFile(config, undefined, 'text', patches), /--max-wals=9 +# "etcd\+json.yaml:3"/);
+	});
+});
+
+describe('the preview of a file', () => {
+	const text = cluster('scheduler:', '  extraArgs:', '    v: "2"');
+	const preview = () => renderFile({ path: 'k.yaml', text }, undefined, 'text');
+
+	it('says first that kubeadm refuses it', () => assert.match(preview(), /^# kubeadm refuses this file.* k.yaml:5: /));
+
+	it('follows the cursor to a section, and knows the changed rows', () => {
+		assert.match(preview().slice(findPreviewOffset(preview(), text, 5)), /^name: kube-scheduler/);
+		assert.match(preview().slice(findPreviewOffset(preview(), text, 6)), /^--v=2/);
+		const rows = findChangedRows(preview()).map(row => preview().split('\n')[row].trim().split(/[: ]/)[0]);
+		assert.deepEqual(rows, ['image', 'image', 'image', '-']);
+	});
+});
