@@ -17,7 +17,7 @@ const gaps = [
 	/__\w+__|(?:^|[./:])_\w+_(?:$|[./:])|@@|#\{|%\(\w+\)s|\(\(|\[\[|^\{[\w.-]+\}$/,
 	/\bREPLACE\b/,
 	// `K8S_CGROUP_DRIVER`. Only ciphers, algorithms and flags of `umount` are written like this.
-	/^(?!TLS|SSL|EC|RSA|MNT_|UMOUNT_)[A-Z][A-Z\d]*(?:_[A-Z\d]+)+$/,
+	/^(?!TLS|SSL|EC|RSA|MNT_|UMOUNT_)(?=\w*[A-Z]{3})[A-Z][A-Z\d]*(?:_[A-Z\d]+)+$/,
 	// `K8SVERSION`, `NODE_IP`, `https://HOST_IP:2379`: a variable name in capitals. Not a mode of kube-proxy.
 	/(?:^|\/\/)(?!IP(?:VS|TABLES)$)(?=[A-Z0-9_-]*(?:NAME|HOST|IP|DNS|SERVER|BALANCER|ADDR|VERSION|ENDPOINT|TOKEN|CLUSTER|NODE|DOMAIN|CIDR|SUBNET|PORT|REGION|USER|PASS|SECRET|URL))[A-Z][A-Z0-9_-]+(?:$|[:/])/,
 ];
