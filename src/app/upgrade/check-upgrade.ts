@@ -122,14 +122,16 @@ function decideWithoutErrors(
 			);
 		return isRead ? 'files-only' : 'unknown';
 	}
-	const { verdicts, crashed } = run.report;
+	const { verdicts, crashed, anomalies } = run.report;
 	const isCompared = verdicts.some(
 		({ check, verdict }) => check === 'kubernetes/upgrade-undoes-setting' && verdict.kind !== 'unknown',
 	);
 	const isOfKubeadm = facts.etcdAccess?.distribution === 'kubeadm' || facts.kubeadmConfig?.config !== undefined;
 	const hasBothSides =
 		facts.kubeadmConfig?.config !== undefined && components.some(({ origin }) => origin === 'static-pod');
-	return from && facts.nodes && isCompared && (hasBothSides || !isOfKubeadm) && !crashed ? 'yes' : 'unknown';
+	return from && facts.nodes && isCompared && (hasBothSides || !isOfKubeadm) && !crashed && !anomalies
+		? 'yes'
+		: 'unknown';
 }
 
 /** The tag that the configuration pins, or else that of the release. Undefined unless kubeadm runs etcd. */

@@ -1,5 +1,6 @@
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { describeUnseen, toItem, type Upgrade, type UpgradeResult } from './upgrade.ts';
 
@@ -9,7 +10,7 @@ const blocking =
 
 /** Faults of applications are no reason to wait. */
 const ofControlPlane =
-	/^(?:etcd|host|config)\/|^kubernetes\/(?:etcd-|api-server-|control-plane-|leader-|node-not-ready|node-lease|storage-near|webhook-|cluster-dns|administrator)/;
+	/^(?:etcd|host|config)\/|^kubernetes\/(?:etcd-|api-server-|control-plane-|leader-|node-not-ready|node-lease|node-agent-down|storage-near|webhook-|cluster-dns|administrator)/;
 
 const ofCertificates =
 	/^(?:etcd|host)\/certificate-expire|^kubernetes\/(?:api-server|client|distribution)-certificates?-expire/;
@@ -25,13 +26,30 @@ export function* checkHealth(upgrade: Upgrade): Generator<UpgradeResult> {
 		commandLine: t('Repair the cluster first. `quorum diagnose` names the cause and the steps.'),
 		editor: t('Repair the cluster first. Its page names the cause and the steps.'),
 	});
+	const otherErrors: string[] = [];
 	for (const finding of findingsOf(upgrade.diagnosis).filter(({ isHygiene }) => !isHygiene)) {
 		const { check, severity } = finding;
 		if (blocking.test(check) || (severity === 'error' && ofControlPlane.test(check))) {
 			yield { ...toItem('health', finding), severity: 'error', ...(!check.includes('budget') && { remedy }) };
 		} else if (ofCertificates.test(check) || check === 'etcd/quota-near-limit') {
 			yield toItem('health', finding);
+		} else if (severity === 'error') {
+			otherErrors.push(finding.message);
 		}
+	}
+	const toReview = {
+		stage: 'health',
+		severity: 'warning',
+		remedy: t('Read the diagnosis of the cluster before you decide.'),
+	} as const;
+	const [first] = otherErrors;
+	if (first !== undefined) {
+		yield { ...toReview, message: t('Further errors in the cluster: {0}. The first: {1}', otherErrors.length, first) };
+	}
+	const { anomalies } = upgrade.diagnosis;
+	if (anomalies) {
+		const programs = namesOf(anomalies.items.flatMap(({ component }) => component ?? []));
+		yield { ...toReview, message: t('Errors go on in the log of {0}, and Quorum cannot explain them.', programs) };
 	}
 	yield* describeUnseen(upgrade, 'etcd/quorum-at-risk', t('The quorum of etcd'));
 	yield* describeUnseen(upgrade, 'kubernetes/api-server-certificate-expires', t('Certificates'));

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { Machines } from '../machines.ts';
+import { findQuorum } from '../quorum.ts';
 import { bootNodes, installCluster } from './cluster.ts';
 
 const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
@@ -15,6 +16,7 @@ describe('An upgrade of a real node', function () {
 		const {
 			controlPlanes: [node],
 			installed,
+			kubeconfig,
 			read,
 			request,
 		} = await installCluster(await bootNodes(machines, 1));
@@ -49,6 +51,14 @@ describe('An upgrade of a real node', function () {
 			'maxPods: 150',
 			'podPidsLimit: 4096',
 		]);
+
+		const countFromWorkstation = async flags => {
+			const command = `${findQuorum()} upgrade-check --timeout 20s --to ${installed.version} --format json ${flags}`;
+			const { items } = JSON.parse(await machines.run(`${command} || true`));
+			return items.filter(({ stage }) => stage === 'undone').length;
+		};
+		assert.equal(await countFromWorkstation(`--ssh-config ${machines.sshConfig} --ssh ${node.name}`), 4);
+		assert.equal(await countFromWorkstation(`--kubeconfig ${kubeconfig}`), 2);
 
 		await change('kubelet-config', 'kubelet', text => `${text}maxPods: 150\n`);
 		await change('kubeadm-config', 'ClusterConfiguration', text =>

@@ -168,6 +168,29 @@ describe('the check of an upgrade of a recorded cluster, with edited facts', () 
 		assert.match(checkCluster(`${healthy}/ssh`).text, /cgroup v1 is in use/);
 	});
 
+	const checkEdited = edit => {
+		const { report, facts } = judgeRecorded(`${healthy}/kubeconfig`);
+		const verdicts = report.verdicts.map(each => ({ ...each, verdict: { kind: 'passed' } }));
+		return check('1.34', {}, { report: edit({ ...report, verdicts }), collected: { facts, gaps: {} } });
+	};
+
+	it('does not say yes while a component logs an error that nothing explains', () => {
+		assert.equal(checkEdited(report => report).answer, 'yes');
+		const anomalies = { total: 1, items: [{ text: 'Could not balance', component: 'kube-proxy' }] };
+		const { answer, text } = checkEdited(report => ({ ...report, anomalies }));
+		assert.equal(answer, 'unknown');
+		assert.match(text, /log of kube-proxy/);
+	});
+
+	it('leaves the decision about an error outside the control plane to the user', () => {
+		const id = 'kubernetes/pods-not-created';
+		const findings = [{ check: id, severity: 'error', message: 'shop has no pods.' }];
+		const failed = { check: id, verdict: { kind: 'failed', findings } };
+		const { answer, items } = checkEdited(report => ({ ...report, verdicts: [...report.verdicts, failed] }));
+		assert.deepEqual([answer, items[0].severity], ['yes', 'warning']);
+		assert.match(items[0].message, /shop has no pods/);
+	});
+
 	it('begins with the state of a cluster that is down', () => {
 		const { answer, items } = checkCluster('kubeadm-4-001/ssh');
 		assert.deepEqual([answer, items[0].stage], ['no', 'health']);
