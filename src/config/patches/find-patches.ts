@@ -46,7 +46,9 @@ export function findPatches(owner: ConfigDocument, documents: Documents): Docume
 		[folder, folderOf(folder), folderOf(folderOf(folder))].includes(home) ||
 		folderOf(folder).replace(/(?:^|[/\\])(?:files|templates)$/, '') === folderOf(home);
 	const folders = [...listPatchFolders(documents)].filter(([folder]) => isNear(folder));
-	const named = folders.filter(([folder]) => readFileName(folder) === readFileName(directory.replace(/\/+$/, '')));
+	const named = folders.filter(
+		([folder]) => readFileName(folder) === readFileName(directory.replace(/(?<!\/)\/+$/, '')),
+	);
 	const nearest = named.filter(([folder]) => named.every(([other]) => closeness(other) <= closeness(folder)));
 	const beside = folders.filter(
 		([folder, own]) => [folder, folderOf(folder)].includes(home) && own.some(each => hasPatchType(fileOf(each))),
