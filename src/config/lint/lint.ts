@@ -94,7 +94,7 @@ function noteOwnVersions(documents: readonly ConfigDocument[], { kubernetes = ''
 		? [
 				forFrontEnd({
 					commandLine: t(
-						'Files with a version of their own were checked for that version. To check them for {0}, run `quorum upgrade-check --to {0} FILE`.',
+						'Files with a version of their own were checked for that version. To check them for {0}, run `quorum upgrade-check --to VERSION FILE`.',
 						minorOf(given),
 					),
 					editor: t(
