@@ -141,7 +141,7 @@ describe('The live state of a cluster', () => {
 		assert.deepEqual(checksOf(report), checksOf(full.report));
 		const kindsOf = (each: Report) => explain(each).causes.map(({ steps }) => steps.map(({ kind }) => kind));
 		assert.deepEqual(kindsOf(report), kindsOf(full.report));
-		assert.ok(explain(report).causes.some(({ steps }) => steps.length > 1));
+		assert.equal(kindsOf(report)[0]?.[0], 'plan');
 		await cluster.member(2).kill();
 		const { causes } = explain(await pollUntil(poller, 'writes fail, 2/3 respond', full));
 		assert.deepEqual(
