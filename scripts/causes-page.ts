@@ -25,7 +25,11 @@ export function readCauseSources(): string[] {
 
 /** `docs/causes.md`: every cause with the comment above it in `sources`, and the checks that it explains. */
 export function causesPage(causes: readonly Cause[], sources: readonly string[]): string {
-	const entries = causes.flatMap(cause => describeCause(cause, sources)).sort((a, b) => (a.id < b.id ? -1 : 1));
+	// The same fault has one ID for every access.
+	const distinct = [...Map.groupBy(causes, ({ id }) => id).values()].flatMap(alike =>
+		alike.slice(0, 1).map(first => ({ ...first, explains: alike.flatMap(({ explains }) => explains) })),
+	);
+	const entries = distinct.flatMap(cause => describeCause(cause, sources)).sort((a, b) => (a.id < b.id ? -1 : 1));
 	const byKind = Map.groupBy(entries, ({ id }) => id.replace(/\/.*/, ''));
 	const unknownKind = [...byKind.keys()].find(kind => !Object.hasOwn(headings, kind));
 	if (unknownKind !== undefined) {

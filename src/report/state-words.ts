@@ -4,6 +4,7 @@ import { namesOf } from '../base/name-list.ts';
 import type { ExplainedCause } from '../engine/explain.ts';
 import type { ClusterStatus } from '../engine/first-line.ts';
 import type { ClusterStates } from '../engine/urgency.ts';
+import { quorumOf } from '../model/agreement.ts';
 import type { ClusterState, KubernetesState } from '../model/cause.ts';
 
 /** Whether the cluster works, without numbers. Empty if that is not known. */
@@ -119,7 +120,13 @@ export function describeStateWithCause(cause: ExplainedCause, status: ClusterSta
 	}
 	if (state?.reads !== 'work') {
 		if (status === 'api-server-works') {
-			return [t('The API server works, but {0}.', because)];
+			const { ready = 0, all = 0 } = cluster.kubernetes?.etcdPods ?? {};
+			const isAtLimit =
+				impact === 'redundancy' && (cause.layer ?? 'etcd') === 'etcd' && ready < all && ready === quorumOf(all);
+			return [
+				t('The API server works, but {0}.', because),
+				...(isAtLimit ? [t('With {0} of {1} etcd pods ready, one more failure can lose quorum.', ready, all)] : []),
+			];
 		}
 		return impact === 'outage'
 			? [t('The API server responds, but is not ready because {0}.', because)]
@@ -164,6 +171,9 @@ export function describeStateBefore(cause: ExplainedCause, status: ClusterStatus
 				(isAtLimit || layer !== 'api-server')
 			) {
 				return [isAtLimit ? t('The cluster works, but one more failure loses quorum.') : t('The cluster works.')];
+			}
+			if (impact === 'writes' && layer === undefined && status === 'api-server-works') {
+				return [];
 			}
 			return impact === 'api-server' || layer === 'api-server'
 				? [t('The cluster still serves requests.')]

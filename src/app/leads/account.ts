@@ -1,4 +1,5 @@
 import type { Explained } from '../../engine/explain.ts';
+import { explainsAlarm } from '../../kubernetes/analysis/node-symptoms.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { layerHeight } from '../../model/layer.ts';
@@ -30,8 +31,9 @@ export function listOpenAnomalies(facts: Partial<Facts>, shown: Explained, sourc
 }
 
 /** Findings about the whole cluster name no part. */
-function listFailingServices({ state, kubernetes }: Explained): Part[] {
-	if (state?.reads === 'fail' || state?.writes === 'fail') {
+function listFailingServices({ state, kubernetes, causes }: Explained): Part[] {
+	const hasAlarm = causes.some(({ cause: id, findings }) => explainsAlarm({ id, findings }));
+	if (state?.reads === 'fail' || state?.writes === 'fail' || hasAlarm) {
 		return [{ component: 'etcd', layer: 'etcd' }];
 	}
 	return kubernetes?.isReady === false ? [{ component: 'kube-apiserver', layer: 'api-server' }] : [];

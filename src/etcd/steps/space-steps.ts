@@ -1,8 +1,9 @@
 import { t } from '../../base/localize.ts';
-import { manual, onHost, type Call, type Step, type StepMember } from '../../model/action.ts';
+import { manual, onHost, type Call, type ManualStep, type Step, type StepMember } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { alarmIn } from '../analysis/alarms.ts';
+import { diagnoseHosts } from './host-steps.ts';
 import { dataDirOf } from './member-steps.ts';
 import {
 	disarmByHand,
@@ -185,4 +186,12 @@ function freeSpacePlan(facts: SpaceFacts, mustCompact: boolean): Step {
 		calls: [quorum(voters, 'snapshot', 'save'), quorum(voters, 'compact'), quorum(voters, 'defrag')],
 		byHand: [...compactByHand(facts), defragmentByHand(allVoters(facts))],
 	};
+}
+
+export function askForSpaceAccess(): ManualStep {
+	return diagnoseHosts(
+		t(
+			'The steps that free space need the state of all members. Diagnose again with etcdctl in the pods, or on the nodes.',
+		),
+	);
 }

@@ -34,3 +34,19 @@ export function describeLateLeases(leases: readonly KubeObject[], now: number): 
 	}
 	return late.join();
 }
+
+/** A kubelet renews each 10 s, and tries again after at most 7 s. */
+const renewalMs = 17_000;
+
+/**
+ * Whether an outage can explain a lease of this age. It also costs the controller manager its lease: both then stopped
+ * together, or a new leader has only just taken over.
+ */
+export function wasKeptFromRenewing(leases: Listing, age: number, now: number): boolean {
+	const leader = leases.objects.find(
+		({ metadata }) => metadata.namespace === 'kube-system' && metadata.name === 'kube-controller-manager',
+	);
+	const leaderAge = (leader && findLeaseAge(leases, leader, now)) ?? Infinity;
+	const heldMs = ageOf(leases.readAt ?? now, textOf(leader, 'spec', 'acquireTime')) ?? Infinity;
+	return Math.abs(age - leaderAge) < renewalMs || heldMs < renewalMs;
+}

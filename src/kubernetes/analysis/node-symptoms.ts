@@ -57,7 +57,14 @@ export function findLastReport(lists: Lists, node: string): number {
 	return findLastRenewal(lease ? [lease] : []);
 }
 
-/** With these alarms, etcd rejects all writes. */
-export function explainsAlarm({ findings }: { readonly findings: readonly Finding[] }): boolean {
-	return findings.some(({ check }) => check === 'etcd/alarm-nospace' || check === 'etcd/alarm-corrupt');
+/** With these alarms, etcd rejects all writes. Without access to etcd, only the size that the API server reports stands for one. */
+export function explainsAlarm({
+	id,
+	findings,
+}: {
+	readonly id?: string;
+	readonly findings: readonly Finding[];
+}): boolean {
+	const isFull = id === 'etcd/space-used-up' && findings.some(({ check }) => check === 'kubernetes/storage-near-quota');
+	return isFull || findings.some(({ check }) => check === 'etcd/alarm-nospace' || check === 'etcd/alarm-corrupt');
 }

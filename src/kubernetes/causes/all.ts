@@ -36,5 +36,6 @@ export { default as reasonNotSaved } from './reason-not-saved.ts';
 export { default as serviceMissesPods } from './service-misses-pods.ts';
 export { default as splitBrain } from './split-brain.ts';
 export { default as storageFails } from './storage-fails.ts';
+export { default as storageFull } from './etcd/storage-full.ts';
 export { default as volumeNotMounted } from './volume-not-mounted.ts';
 export { default as webhookDown } from './webhook-down.ts';

@@ -121,7 +121,7 @@ function explainMember(
 		evidence: [t('Log of {0}: {1}', pod, wholeMessage(reason.line))],
 		impact: impactOf(stopped, facts),
 		action: replacement(reason, member, facts) ?? withVote(reason.steps(installationOf(facts)), stopped, facts),
-		anchor: { kind: 'flag', component, flags: ['data-dir'], member },
+		anchor: { kind: 'flag', component, flags: [reason.flag ?? 'data-dir'], member },
 		explains: findings.filter(finding => nodeSymptoms.includes(finding.check) && aboutNode(finding, node)),
 		// Each member logs an alarm, and no kubelet can renew its lease meanwhile.
 		...(reason.target === 'etcd' && { followsFrom: explainsAlarm }),

@@ -9,7 +9,6 @@ import type { ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { nodeSymptoms } from '../analysis/node-symptoms.ts';
-import { flagAnchor } from '../analysis/problem.ts';
 import { quoteId, type IdlePod } from '../analysis/workloads/idle-pods.ts';
 import { describeIdleControllers, failsEverywhere, isAboutLease } from '../analysis/workloads/instances.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
@@ -51,12 +50,29 @@ export function proposeForPods(
 				because: reason.because,
 				...describe(),
 				layer: isUnready ? 'api-server' : reason.layer,
-				anchor: reason.flag === undefined ? flagAnchor(component) : flagAnchor(component, reason.flag),
+				anchor: {
+					kind: 'flag',
+					component,
+					flags: reason.flag === undefined ? [] : [reason.flag],
+					member: failure.node,
+				},
 				...(reason.id === quoteId && { isQuote: true }),
 				sameFault: { key, place: pod, describe },
-				explains: findings.filter(isOwn),
+				explains: findings.some(isOwn)
+					? findings.filter(finding => isOwn(finding) || isAboutFlag(finding, failure))
+					: [],
 			};
 		}),
+	);
+}
+
+/** A flag that a program refuses also differs from the other nodes. */
+function isAboutFlag({ anchor, severity }: Finding, { component, reason }: PodFailure): boolean {
+	return (
+		severity !== 'error' &&
+		anchor?.kind === 'flag' &&
+		anchor.component === component &&
+		anchor.flags.join() === reason.flag
 	);
 }
 

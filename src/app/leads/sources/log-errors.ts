@@ -1,8 +1,10 @@
 import { layerOf } from '../../../host/analysis/machine.ts';
 import { listRunningLogs } from '../../../kubernetes/analysis/components/running-logs.ts';
+import { controlPlanePods } from '../../../kubernetes/analysis/pods.ts';
 import { isNormalError, nameKind } from '../../../logs/normal/normal-errors.ts';
 import { findRecurringErrors } from '../../../logs/recurring-errors.ts';
 import type { Facts } from '../../../model/facts.ts';
+import { conditionOf } from '../../../model/kubernetes.ts';
 import type { Anomaly, LoggedError } from '../lead-source.ts';
 
 /** The kubelet logs these whenever a container or the API server fails. */
@@ -29,10 +31,11 @@ const measured = /took too long|slow fdatasync|failed to send out heartbeat on t
 
 /** From the logs of hosts and of pods alike. */
 export function listLogAnomalies(facts: Partial<Facts>): Anomaly[] {
+	const backAt = findLastReturn(facts);
 	return listRunningLogs(facts).flatMap(({ program: component, node, source, errors }) =>
 		errors
 			.filter(error => !error.isFatal && !followsFromOthers.test(error.line) && !isNormalError(component, error))
-			.filter(({ line }) => !measured.test(line))
+			.filter(({ line, last = Infinity }) => !measured.test(line) && !(last <= backAt && unanswered.test(line)))
 			.map(({ line: whole, count, first, layer, reason }): Anomaly => {
 				const line = whole.replace(/ logger="UnhandledError".*/, '');
 				const kind = reason ? `${component} ${reason.id}` : nameKind(component, line);
@@ -40,4 +43,13 @@ export function listLogAnomalies(facts: Partial<Facts>): Anomaly[] {
 				return { line, count, first, component, node, source, kind, layer: own, isSymptom: reason?.isSymptom };
 			}),
 	);
+}
+
+const unanswered = /connection refused|deadline exceeded|timeout|timed out/i;
+
+/** When a pod of etcd or an API server last became ready. That ends the failed requests before it. */
+function findLastReturn({ pods }: Partial<Facts>): number {
+	const servers = ['etcd', 'kube-apiserver'].flatMap(component => controlPlanePods(pods?.objects ?? [], component));
+	const conditions = servers.flatMap(pod => conditionOf(pod, 'Ready') ?? []).filter(({ status }) => status === 'True');
+	return Math.max(0, ...conditions.map(({ lastTransitionTime }) => Date.parse(lastTransitionTime) || 0));
 }

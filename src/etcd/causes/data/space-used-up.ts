@@ -13,8 +13,14 @@ import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { stepMember } from '../../analysis/votes.ts';
-import { diagnoseHosts } from '../../steps/host-steps.ts';
-import { allVoters, disarmPlan, freeSpaceSteps, learnersOf, resolveSteps } from '../../steps/space-steps.ts';
+import {
+	allVoters,
+	askForSpaceAccess,
+	disarmPlan,
+	freeSpaceSteps,
+	learnersOf,
+	resolveSteps,
+} from '../../steps/space-steps.ts';
 import { awaitVoters, restart } from '../../steps/steps.ts';
 import { compactsAutomatically } from '../../../model/flags.ts';
 
@@ -53,7 +59,13 @@ export default cause({
 			return;
 		}
 		const isAll = full.length === sizes.length && full.length > 1;
-		const quota = formatBytes(first.quotaBytes);
+		const action = hasStatus
+			? [...awaitVoters(facts), ...actionOf(full, sizes, isReached, facts)]
+			: [askForSpaceAccess()];
+		// The figures and the line are those of the member with which the steps begin.
+		const order = action.flatMap(({ members = [] }) => members);
+		const [shown = first] = order.flatMap(({ endpoint }) => full.filter(({ from }) => from.endpoint === endpoint));
+		const quota = formatBytes(shown.quotaBytes);
 		yield {
 			because: !isReached
 				? t('writes will fail when the database reaches its space quota of {0}', quota)
@@ -64,24 +76,13 @@ export default cause({
 							namesOf(full.map(each => nameOf(each.from))),
 							quota,
 						),
-			evidence: [
-				evidenceOf(full.reduce((most, each) => (each.inUseBytes > most.inUseBytes ? each : most))),
-				...objectsByResource(facts.apiServerMetrics),
-			],
-			action: hasStatus ? [...awaitVoters(facts), ...actionOf(full, sizes, isReached, facts)] : [askForAccess()],
+			evidence: [evidenceOf(shown), ...objectsByResource(facts.apiServerMetrics)],
+			action,
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
-			anchor: etcdFlagAnchor(['quota-backend-bytes'], first.from),
+			anchor: etcdFlagAnchor(['quota-backend-bytes'], shown.from),
 		};
 	},
 });
-
-function askForAccess(): Step {
-	return diagnoseHosts(
-		t(
-			'The steps that free space need the state of all members. Diagnose again with etcdctl in the pods, or on the nodes.',
-		),
-	);
-}
 
 function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	return t(

@@ -40,11 +40,16 @@ export function slowCallsIn(metrics: readonly Sample[], limitMs: number): SlowCa
 
 /** Whether the requests between two samples of one API server were fast. One slow request happens on any busy machine. */
 export function isFastAgain(before: readonly Sample[], after: readonly Sample[], limitMs: number): boolean {
-	const [started, startedLater] = [before, after].map(metrics => sampleValue(metrics, 'process_start_time_seconds'));
 	const newest = mergedOf(callsIn(after));
-	const recent = newest && started === startedLater ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
+	const recent = newest && isSameProcess(before, after) ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
 	return (
 		recent !== undefined &&
 		countAbove(recent, limitMs / 1000) <= Math.min(countOf(recent) / 2, Math.max(1, countOf(recent) / 100))
 	);
+}
+
+/** Behind a load balancer, two samples can come from different API servers. */
+export function isSameProcess(before: readonly Sample[], after: readonly Sample[]): boolean {
+	const [started, startedLater] = [before, after].map(metrics => sampleValue(metrics, 'process_start_time_seconds'));
+	return started === startedLater;
 }

@@ -1,5 +1,5 @@
 import { metricsThere } from '../../analysis/etcd/api-server-metrics.ts';
-import { isFastAgain, slowCallMs, slowCallsIn } from '../../analysis/etcd/etcd-calls.ts';
+import { isFastAgain, isSameProcess, slowCallMs, slowCallsIn } from '../../analysis/etcd/etcd-calls.ts';
 import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
@@ -30,6 +30,7 @@ export default check({
 		yield* metricsThere(apiServerMetrics);
 		const isOver = isFastAgain(apiServerMetrics, apiServerMetricsLater, warnMs);
 		const isMilder = isFastAgain(apiServerMetrics, apiServerMetricsLater, errorMs);
+		const isOnlyPast = apiServerMetricsLater.length > 0 && !isSameProcess(apiServerMetrics, apiServerMetricsLater);
 		// The start of a sound cluster is enough for a p99 above the lower limit.
 		for (const { operation, p99Ms } of slowCallsIn(apiServerMetrics, isOver ? errorMs : warnMs)) {
 			const limit = formatDuration(p99Ms);
@@ -41,7 +42,7 @@ export default check({
 							limit,
 						)
 					: t('p99 latency of "{0}" requests to etcd is above {1} (since the API server started).', operation, limit),
-				severity: isOver ? 'info' : p99Ms >= errorMs && !isMilder ? 'error' : 'warning',
+				severity: isOver || isOnlyPast ? 'info' : p99Ms >= errorMs && !isMilder ? 'error' : 'warning',
 				subject: { kind: 'cluster' },
 			};
 		}

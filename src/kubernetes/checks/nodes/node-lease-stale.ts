@@ -2,7 +2,7 @@ import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { isReady } from '../../analysis/nodes.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
-import { findLeaseAge } from '../../analysis/leases.ts';
+import { findLeaseAge, wasKeptFromRenewing } from '../../analysis/leases.ts';
 import { t } from '../../../base/localize.ts';
 
 /** A stale lease is the earliest sign that a node will become NotReady. */
@@ -32,6 +32,8 @@ export default check({
 			const age = ages.get(node.metadata.name);
 			if (age === undefined) {
 				yield { unknown: t('No renewed lease found for {0}.', called(node)) };
+			} else if (age > seconds * 1000 && wasKeptFromRenewing(leases, age, now)) {
+				yield { unknown: t('The lease of {0} is late, but so was that of the controller manager.', called(node)) };
 			} else if (age > seconds * 1000) {
 				yield problemWith(
 					node,

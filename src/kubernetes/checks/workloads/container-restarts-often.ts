@@ -1,3 +1,4 @@
+import { shellCommand } from '../../../base/shell/shell-command.ts';
 import { check } from '../../../engine/check.ts';
 import { endWords, isLost } from '../../analysis/endings.ts';
 import { readStatusesAmong } from '../../analysis/node-restarts.ts';
@@ -47,8 +48,13 @@ export default check({
 					detail: t('container {0} restarted {1} times; {2}.', each.name, each.restarts, endWords(each.ended)),
 				})),
 		);
-		for (const { about, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0}: {1}', label, detail), ...about };
+		for (const { about, label, detail, workload, key } of perWorkload(sights)) {
+			const where = [about.pods?.[0] ?? workload.name, '-n', workload.namespace ?? 'default', '-c', key];
+			const remedy = t(
+				'Check the log of its last run with `{0}`.',
+				shellCommand(['kubectl', 'logs', ...where, '--previous']),
+			);
+			yield { message: t('{0}: {1}', label, detail), remedy, ...about };
 		}
 	},
 });

@@ -66,7 +66,7 @@ describe('A managed cluster', () => {
 		const { text, code } = diagnose(8.4e9, eks);
 		assert.match(
 			text,
-			/^The API server works\. Writes are at risk because .*managed cluster uses 97 % of the limit of Amazon EKS \(7.8 GiB of 8/,
+			/^Writes are at risk because .*managed cluster uses 97 % of the limit of Amazon EKS \(7.8 GiB of 8/,
 		);
 		assert.match(text, /Most space is used by scans.reports.example.com \(3.9 GiB\), secrets/);
 		assert.match(text, /kubectl get scans.reports.example.com --all-namespaces/);
@@ -83,7 +83,7 @@ describe('A managed cluster', () => {
 			const [small, near, over] = [0.5, 0.8, 1.1].map(share => diagnose(share * limit * GiB, layout));
 			assert.match(small?.text ?? '', new RegExp(`This is a managed cluster \\(${name}\\).* of ${limit}(.0)? GiB`));
 			assert.match(near?.text ?? '', /^The API server works\. Writes are at risk because .* (79|80) %/);
-			assert.match(over?.text ?? '', /^The API server works\. Writes can fail now because/);
+			assert.match(over?.text ?? '', /^Writes can fail now because/);
 			assert.deepEqual([small?.code, near?.code, over?.code], [0, 0, 1]);
 		});
 	}
