@@ -31,7 +31,7 @@ interface InspectFlags {
 	readonly etcdVersion?: string;
 	readonly details?: boolean;
 	readonly failOn: Severity | 'never';
-	readonly format: 'text' | 'json';
+	readonly format: 'text' | 'json' | 'brief';
 }
 
 /** Maximum number of lines about damage; the total is always shown. */
@@ -83,7 +83,7 @@ export function inspectCommand(exit: (code: number) => void): Command {
 		)
 		.addOption(
 			new Option('--format <format>', t('output format; json prints one object per line'))
-				.choices(['text', 'json'])
+				.choices(['text', 'json', 'brief'])
 				.default('text'),
 		)
 		.action(async (path: string, words: readonly string[], flags: InspectFlags) => {
@@ -93,6 +93,8 @@ export function inspectCommand(exit: (code: number) => void): Command {
 			const isSeveral = !isSubcommand(what) && (what === '-' || existsSync(what) || packedPathOf(what) !== undefined);
 			if (what === 'summary' || isSeveral) {
 				exit(await judgeFromTerminal([path, ...(isSeveral ? words : [])], flags));
+			} else if (flags.format === 'brief') {
+				throw new ExpectedError(t('Only the summary has the format brief.'));
 			} else if (more.length > 0) {
 				throw new ExpectedError(t('Too many arguments: {0}.', more.join(' ')));
 			} else {
@@ -105,6 +107,7 @@ export function inspectCommand(exit: (code: number) => void): Command {
 async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags): Promise<number> {
 	const { judgedText, judgedJson, targetVersion } = await import('../storage/inspect/inspect-report.ts');
 	const { explainFiles } = await import('../app/explain-text.ts');
+	const { toBrief } = await import('../report/assistant/brief.ts');
 	const { decideVerdict } = await import('../engine/verdict.ts');
 	const host = terminalHost();
 	using _signals = { [Symbol.dispose]: () => host.done() };
@@ -126,7 +129,12 @@ async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags):
 	try {
 		const judged = await explainFiles(paths, options, host.signal);
 		endProgress();
-		await add(flags.format === 'json' ? judgedJson(judged, version) : judgedText(judged, flags.details));
+		const formats = {
+			text: () => judgedText(judged, flags.details),
+			json: () => judgedJson(judged, version),
+			brief: () => toBrief(judged.report),
+		};
+		await add(formats[flags.format]());
 		await flush();
 		return decideVerdict(judged.report, { source: 'files', failOn: flags.failOn }).exitCode;
 	} catch (error) {
@@ -153,6 +161,7 @@ async function inspectFromTerminal(
 	using _signals = { [Symbol.dispose]: () => host.done() };
 	const options = {
 		...flags,
+		format: flags.format === 'json' ? flags.format : ('text' as const),
 		reveal: revealOf(flags),
 		...(argument !== undefined && { argument }),
 		...(type && { types: type }),

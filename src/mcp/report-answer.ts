@@ -2,12 +2,13 @@ import { findingsOf, type CheckVerdict, type Report } from '../engine/diagnose.t
 import { jsonReportOf } from '../report/json.ts';
 import { nothingFound } from '../report/nothing-found.ts';
 import type { Answer } from './bounded.ts';
+import { dataNotice } from './tool.ts';
 
 /**
  * A shorter JSON report for assistants, with the cluster first. `verdicts` contains only failed checks, most severe first;
- * `notChecked` contains each reason why checks could not run once.
+ * `notChecked` contains each reason why checks could not run once. Calls that earlier releases had also get their IDs.
  */
-export function reportAnswer(report: Report, quorum: string): Answer {
+export function reportAnswer(report: Report, quorum: string, unchecked: 'named' | 'counted' = 'named'): Answer {
 	const worstFirst = findingsOf(report).map(({ check }) => check);
 	const byKind = Map.groupBy(report.verdicts, ({ verdict }) => verdict.kind);
 	const of = (kind: CheckVerdict['verdict']['kind']) => byKind.get(kind) ?? [];
@@ -17,10 +18,12 @@ export function reportAnswer(report: Report, quorum: string): Answer {
 	return {
 		cluster,
 		summary: summary ?? (failed.length === 0 ? nothingFound(report) : undefined),
+		notice: dataNotice,
 		...rest,
 		notChecked: [...Map.groupBy(of('unknown'), reasonOf)].map(([reason, verdicts]) => ({
 			reason,
-			checks: verdicts.map(({ check }) => check),
+			count: verdicts.length,
+			...(unchecked === 'named' && { checks: verdicts.map(({ check }) => check) }),
 		})),
 		counts: {
 			failed: failed.length,

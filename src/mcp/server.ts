@@ -16,6 +16,7 @@ export interface ServerHost {
 const instructions =
 	'Quorum finds out why an etcd cluster or a Kubernetes control plane does not work. All tools only read. ' +
 	'Start with diagnose; if no member responds, use inspect_files on data directories and logs. ' +
+	'If a cause is not proved, look further with read_logs, read_objects, read_events and read_timeline. ' +
 	'Name the causes and their steps before anything else, in the given order and with their warnings. Show commands that change a cluster to the user instead of running them.';
 
 /** Serves the tools over standard input and output until the client closes them. The SDK negotiates the protocol version. */

@@ -1,3 +1,4 @@
+import { toBrief } from './assistant/brief.ts';
 import { toEtcdDiagnosis } from './etcd-diagnosis.ts';
 import { toJson } from './json.ts';
 import { toHtml } from './page/page.ts';
@@ -16,6 +17,7 @@ export const formats = {
 	html: toHtml,
 	'etcd-diagnosis': toEtcdDiagnosis,
 	prometheus: toPrometheus,
+	brief: run => toBrief(run.report),
 } satisfies Record<string, (run: ReportedRun, quorum: string) => string>;
 
 export type Format = keyof typeof formats;

@@ -66,6 +66,18 @@ describe('An error in the manifest of a member that is down', () => {
 		assert.equal(firstCause(JSON.parse(answer.value)), expected);
 	});
 
+	it('is read by an assistant in the shown cluster, without the IDs of checks that did not run', async () => {
+		const ask = async (name: string) =>
+			JSON.parse(Object((await lm.invokeTool(name, { input: {}, toolInvocationToken: undefined })).content[0]).value);
+		await commands.executeCommand('workbench.action.closeAllEditors');
+		await commands.executeCommand('quorum.showReport', 'team');
+		const { notChecked, ...answer } = await ask('quorum_diagnose');
+		assert.equal(firstCause(answer), expected);
+		assert.deepEqual(Object.keys(notChecked[0]), ['reason', 'count']);
+		assert.deepEqual((await ask('quorum_read_objects')).kinds, ['EtcdMember']);
+		await commands.executeCommand('workbench.action.closeAllEditors');
+	});
+
 	it('is marked once: by the diagnosis, and by lint while the file is open', async () => {
 		const markedBy = (who: string) =>
 			eventually(`markers by [${who}]`, () => {

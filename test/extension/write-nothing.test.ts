@@ -123,10 +123,19 @@ describe('With a locked connection,', function () {
 				readonly languageModelTools: readonly { readonly name: string }[];
 			};
 		};
-		// Only the first one connects. It runs the same diagnosis as the commands, after a prompt that a test cannot answer.
+		// Only the first one connects to etcd. It runs the same diagnosis as the commands, after a prompt that a test cannot answer.
 		assert.deepEqual(
 			manifest.contributes.languageModelTools.map(({ name }) => name),
-			['quorum_diagnose', 'quorum_inspect_files', 'quorum_lint_files', 'quorum_explain_check'],
+			[
+				'quorum_diagnose',
+				'quorum_inspect_files',
+				'quorum_lint_files',
+				'quorum_explain_check',
+				'quorum_read_logs',
+				'quorum_read_objects',
+				'quorum_read_events',
+				'quorum_read_timeline',
+			],
 		);
 		const runs = new Map<string, number>();
 		for (const { command } of manifest.contributes.commands) {

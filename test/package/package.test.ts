@@ -86,6 +86,8 @@ describe('The package', () => {
 			'dist/THIRD_PARTY_NOTICES.txt',
 			'media/sample/recording.json',
 			'media/icon.png',
+			'agent-plugin/skills/etcd-is-down/SKILL.md',
+			'agent-plugin/skills/review-control-plane-files/SKILL.md',
 		];
 		assert.deepEqual(
 			needed.filter(file => !files.includes(file)),

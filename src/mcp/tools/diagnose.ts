@@ -1,5 +1,5 @@
-import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { askForTarget } from '../evidence.ts';
 import { reportAnswer } from '../report-answer.ts';
 import { tool } from '../tool.ts';
 
@@ -9,7 +9,8 @@ export default tool({
 	name: 'diagnose',
 	description:
 		'Diagnose an etcd cluster or a Kubernetes control plane: why requests fail or are slow, and what to do first. ' +
-		'Connects to the cluster and only reads. Takes about 15 seconds. Set exactly one of endpoints, connection, context and recording. ' +
+		'Connects to the cluster and only reads. Takes about 15 seconds. Set exactly one of endpoints, connection, context and recording; in VS Code, set none for the cluster that is shown. ' +
+		'Options such as --route in the result are for the command line of the user. ' +
 		'In the result, "cluster" says which cluster was checked. Read "summary" and "causes" first. Checks in "notChecked" could not run: that does not mean healthy.',
 	connects: true,
 	properties: {
@@ -34,8 +35,16 @@ export default tool({
 	},
 	run: async (input, host) => {
 		const set = targets.filter(target => input[target] !== undefined);
+		const shown = Object.keys(input).length === 0 ? host.findShown?.() : undefined;
+		if (shown) {
+			return reportAnswer(
+				{ ...shown.report, cluster: { ...shown.report.cluster, name: shown.name } },
+				host.version,
+				'counted',
+			);
+		}
 		if (set.length !== 1) {
-			throw new ExpectedError(t('Set exactly one of endpoints, connection, context and recording.'));
+			throw await askForTarget(t('Set exactly one of endpoints, connection, context and recording.'), host);
 		}
 		const report = await host.diagnose(input);
 		// Endpoints have no name of their own.

@@ -1,5 +1,11 @@
 import { resolve } from 'node:path';
-import { LanguageModelTextPart, LanguageModelToolResult, Uri, type CancellationToken } from 'vscode';
+import {
+	LanguageModelTextPart,
+	LanguageModelToolResult,
+	Uri,
+	type CancellationToken,
+	type PreparedToolInvocation,
+} from 'vscode';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
 import { messageOf, ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -18,6 +24,7 @@ import { diagnoseContext } from '../kubernetes/diagnose-context.ts';
 import { readRunSettings } from '../settings.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { signalOf } from '../ui/progress.ts';
+import { createEvidenceHost } from './editor-evidence.ts';
 
 /** Runs a tool for the assistant, which gets the message of an error. */
 export async function runTool(
@@ -29,6 +36,7 @@ export async function runTool(
 	const signal = signalOf(token);
 	try {
 		const answer = await tools[name].run(input, {
+			...createEvidenceHost(app),
 			version: app.version,
 			signal,
 			settings: readRunSettings().checks,
@@ -83,4 +91,18 @@ function toSource({ recording, endpoints = [], cacert, cert, key }: DiagnosisTar
 		...(key !== undefined && { keyFile: key }),
 	};
 	return { kind: 'endpoints', connection, secrets: {} };
+}
+
+/** Asks the user to approve the cluster that the model selected. The tool rejects input with several clusters. */
+export function confirmation({ endpoints, connection, context }: DiagnosisTarget): PreparedToolInvocation | undefined {
+	const target = connection ?? context ?? endpoints;
+	return target === undefined
+		? undefined
+		: {
+				invocationMessage: t('Reading {0}', String(target)),
+				confirmationMessages: {
+					title: t('Connect to {0}?', String(target)),
+					message: t('Quorum connects to the cluster and reads its state. It changes nothing.'),
+				},
+			};
 }

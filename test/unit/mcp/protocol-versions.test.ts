@@ -35,6 +35,10 @@ async function assertServes(version: string, options: ClientOptions): Promise<vo
 			'explain_check',
 			'inspect_files',
 			'lint_files',
+			'read_events',
+			'read_logs',
+			'read_objects',
+			'read_timeline',
 		]);
 		const steps: unknown[] = [];
 		const answer = await client.callTool(

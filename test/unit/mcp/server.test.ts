@@ -47,11 +47,11 @@ describe('quorum mcp', () => {
 		return JSON.stringify(content);
 	}
 
-	it('offers only read-only tools, and marks the one that connects', async () => {
+	it('offers only read-only tools, and marks those that connect', async () => {
 		const { tools } = await client.listTools();
 		assert.ok(tools.every(({ annotations }) => annotations?.readOnlyHint));
 		const connecting = tools.filter(({ annotations }) => annotations?.openWorldHint).map(({ name }) => name);
-		assert.deepEqual(connecting, ['diagnose']);
+		assert.deepEqual(connecting, ['diagnose', 'read_logs', 'read_objects', 'read_events', 'read_timeline']);
 	});
 
 	it('reports the NOSPACE alarm as the first cause of failing writes', async () => {
