@@ -18,6 +18,7 @@ import { etcdctl, longTimeout } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { moveLeaderStep } from './move-leader.ts';
 import { beforeInterruption, healthy, ofMember, planFor, settleMs } from './parts.ts';
+import { findSpareVoter } from './spare-voter.ts';
 
 /** Defragments all or the given members one at a time, the leader last, after it has transferred its leadership. */
 export function defragmentPlan(state: ClusterState, wanted: readonly string[] = []): Plan {
@@ -114,8 +115,10 @@ function gains(members: readonly LiveMember[]): string[] {
 }
 
 export function defragmentationNotes(state: ClusterState, members: readonly LiveMember[]): string[] {
+	const learner = findSpareVoter(state);
 	return [
 		interruptionNote(state),
+		...(learner ? [t('To avoid that, promote the learner {0} first.', nameOrId(learner))] : []),
 		...(state.exec && voters(state).length === 1
 			? [t('The API server needs this member, so it does not respond either. The plan waits until it is back.')]
 			: []),

@@ -1,4 +1,7 @@
 import { t } from '../../base/localize.ts';
+import type { ClusterState } from '../../operations/cluster-state.ts';
+import { findSpareVoter, interruptsVoters } from '../../operations/maintenance/spare-voter.ts';
+import type { Plan } from '../../operations/plan-shape.ts';
 import { readClusterState } from '../../operations/run/cluster-state.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
@@ -34,7 +37,8 @@ export async function performOnPage(
 		const { timeoutMs } = readRunSettings();
 		const runner = access?.runner;
 		const state = runner && (await readClusterState(runner.connection, runner.secrets, timeoutMs, part.closed));
-		const plan = state && part.isOpen ? await operation.plan(state, () => findOwnFiles(app, key)) : undefined;
+		const wanted = state && part.isOpen ? await operation.plan(state, () => findOwnFiles(app, key)) : undefined;
+		const plan = state && wanted && (await offerPromotion(part, state, wanted));
 		if (access && plan) {
 			return await walkPlan(app, part, { ...access, plan, retry });
 		}
@@ -43,4 +47,24 @@ export async function performOnPage(
 		part.fail(error, retry);
 	}
 	return undefined;
+}
+
+/** The plan to run now: the wanted one, or the promotion that avoids its interruption. Undefined if the user cancels. */
+async function offerPromotion(part: PlanPart, state: ClusterState, wanted: Plan): Promise<Plan | undefined> {
+	const learner = interruptsVoters(wanted) && findSpareVoter(state);
+	if (!learner) {
+		return wanted;
+	}
+	const { promotePlan } = await import('../../operations/maintenance/members.ts');
+	const sentences = [
+		t(
+			'With two voters, this plan interrupts reads and writes. To avoid that, promote the learner {0}, and then open this plan again.',
+			learner.name,
+		),
+	];
+	return part.ask({ stage: 'preparing', sentences }, [
+		{ label: t('Promote {0} First…', learner.name), value: promotePlan(state, learner.id), isMain: true },
+		{ label: t('Continue with Two Voters'), value: wanted },
+		{ label: t('Cancel'), value: undefined },
+	]);
 }
