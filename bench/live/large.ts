@@ -33,6 +33,7 @@ export async function measureLarge(
 	try {
 		await reportBlocks(window, 'loading', () => open(window));
 		await reportBlocks(window, 'changes', () => measureChanges(window, activity, kubeletPort));
+		await measureSearch(window);
 		const percent = await window.measureIdle(idleSeconds);
 		console.log(`idle for ${idleSeconds} s: ${percent.toFixed(1)} % of a core (goal: 3 %)`);
 	} finally {
@@ -66,6 +67,39 @@ async function measureChanges(window: MeasuredWindow, activity: Activity, kubele
 		console.log(`${what}: shown after ${seconds.toFixed(1)} s (goal: 2 s)`);
 		await setTimeout(2000);
 	}
+}
+
+/** From a key to the new results on the screen, and the same in the command palette of VS Code. */
+async function measureSearch({ window }: MeasuredWindow): Promise<void> {
+	const { page } = window;
+	const input = page.locator('.quick-input-widget input[type=text]').first();
+	const timeKeys = async (keys: string): Promise<number[]> => {
+		const times = [];
+		for (const key of keys) {
+			await page.evaluate(`globalThis.typed = { at: 0, shownAt: 0 }; globalThis.observer?.disconnect();
+addEventListener('keydown', () => (typed.at = performance.now()), { capture: true, once: true });
+globalThis.observer = new MutationObserver(() => (typed.shownAt = performance.now()));
+observer.observe(document.querySelector('.quick-input-list'), { childList: true, subtree: true })`);
+			await input.press(key);
+			await setTimeout(1000);
+			times.push(Number(await page.evaluate('typed.shownAt - typed.at')));
+		}
+		await input.press('Escape');
+		return times.sort((a, b) => a - b);
+	};
+	await window.runCommand('Quorum: Go to Object');
+	await page.locator('.quick-input-title', { hasText: /of \d{5,} objects/ }).waitFor({ timeout: 120_000 });
+	await page.locator('.quick-input-progress.active').waitFor({ state: 'detached', timeout: 120_000 });
+	await setTimeout(1000);
+	const title = await page.locator('.quick-input-title').innerText();
+	const own = await timeKeys('pod 1 2 3');
+	await page.keyboard.press('F1');
+	const palette = await timeKeys('view togg');
+	const describe = (times: readonly number[]) =>
+		`median ${times[4]?.toFixed(0)} ms, worst ${times.at(-1)?.toFixed(0)} ms`;
+	console.log(
+		`Go to Object (${title}): ${describe(own)} after a key (goal: 100 ms); command palette: ${describe(palette)}`,
+	);
 }
 
 /** The changes of an hour come within `minutes`. */

@@ -10,8 +10,8 @@ export async function measureMembers(window: MeasuredWindow, cluster: Cluster): 
 	// The first judgment loads the rules.
 	await setTimeout(2000);
 	const [first, second] = await findFollowers(cluster);
-	await show('a member hangs', /no answer for 2\ss/, () => first.pause(), ' (goal: before its timeout of 5 s)');
-	await show('it continues', /^(?![^]*no answer)[^]*3\/3 healthy/, () => first.resume());
+	await show('a member hangs', /no response/, () => first.pause(), ' (goal: before its timeout of 5 s)');
+	await show('it continues', /^(?![^]*no response)[^]*3\/3 healthy/, () => first.resume());
 	await show('a member is killed', /2\/3 healthy/, () => first.kill(), ' (goal: 3 s)');
 	await show('quorum is lost', /no quorum|quorum lost/, () => second.kill(), ' (goal: 3 s)');
 	await window.toggle(/^members/);

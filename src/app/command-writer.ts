@@ -8,6 +8,7 @@ import type { Call, Step, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
 import { answersOf, failedReplies } from '../model/reply.ts';
+import type { Subject } from '../model/shapes/place-shape.ts';
 import { expandAction } from '../procedures/expand-action.ts';
 import { installationOf } from '../procedures/find-installation.ts';
 import type { Installation } from '../procedures/installation.ts';
@@ -65,7 +66,7 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 		quorum: call => (call.args[0] === 'certs' ? onHosts(call, access) : writer.quorum(call)),
 		adapt,
 		prepareRemedy: ({ remedy, subject }) =>
-			prepareRemedy(remedy, subject.kind === 'member' ? subject.id : undefined, facts),
+			nameLearner(prepareRemedy(remedy, subject.kind === 'member' ? subject.id : undefined, facts), subject),
 	};
 }
 
@@ -254,4 +255,10 @@ function inPod(
 	const choice = wordsOf({ kubeconfig: kubernetes.file, context: kubernetes.context });
 	const exec = ['kubectl', ...choice, `--namespace=${namespace}`, 'exec', name, `--container=${container}`, '--'];
 	return { command: `${commandOf(exec)} ${inner}` };
+}
+
+/** The remedy of a check is written before its member is known. */
+function nameLearner(remedy: string, subject: Subject): string {
+	const name = subject.kind === 'member' && /^\w[\w.-]*$/.test(subject.name ?? '') ? subject.name : undefined;
+	return name === undefined ? remedy : remedy.replace('member promote NAME', `member promote ${name}`);
 }

@@ -60,6 +60,8 @@ export interface Trouble {
 	readonly signs: ReadonlyMap<string, string>;
 	/** All signs can also follow from other faults. */
 	readonly hasOnlySymptoms: boolean;
+	/** The keys of the Kubernetes objects that its findings are about. */
+	readonly objects: readonly string[];
 	readonly start: Moment;
 	/** Earlier than that of the course while its checks cannot run. */
 	readonly seenAt: number;

@@ -1,6 +1,7 @@
 import { t } from '../base/localize.ts';
+import { memoize } from '../base/memoize.ts';
 import { causeOfFinding } from '../engine/cause-of-finding.ts';
-import type { Explained, ExplainedCause, ProblemGroup } from '../engine/explain.ts';
+import { explain, type Explained, type ExplainedCause, type ProblemGroup } from '../engine/explain.ts';
 import type { Report } from '../engine/report.ts';
 import { canWait, type ClusterStates } from '../engine/urgency.ts';
 import { severities, type Finding, type Severity } from '../model/finding.ts';
@@ -17,11 +18,26 @@ function gradeAlone({ severity, isHygiene }: Finding): Grade {
 	return isHygiene ? (severities[severities.indexOf(severity) + 1] ?? severity) : severity;
 }
 
-/** A finding is never more urgent than its cause. */
+/** The worst findings of a cause are as urgent as the cause, and no other is more urgent. */
 export function gradeFinding(report: Report, finding: Finding): Grade {
 	const [cause, own] = [causeOfFinding(report, finding), gradeAlone(finding)];
-	return cause && own === 'error' ? gradeCause(cause, report) : own;
+	const isWorst = own === 'error' || (own === 'warning' && finding.severity === cause?.findings[0]?.severity);
+	return cause && isWorst ? gradeCause(cause, report) : own;
 }
+
+/** What every view counts: one grade for each cause, and one for each check with other findings. */
+export function listGrades(report: Report): readonly { readonly severity: Grade }[] {
+	return gradeAll(report.verdicts, report);
+}
+
+// Until a cluster is judged again, its reports have the same verdicts.
+const gradeAll = memoize((_: Report['verdicts'], report: Report) => {
+	const explained = explain(report);
+	return [
+		...explained.causes.map(cause => ({ severity: gradeCause(cause, explained) })),
+		...sortByGrade(explained).flatMap(({ grade, groups }) => groups.map(() => ({ severity: grade }))),
+	];
+});
 
 export interface GradedGroups {
 	readonly grade: Grade;

@@ -32,6 +32,14 @@ export function describeLapse(
 	};
 }
 
+/** The same without its times, for a row that must not change each second. */
+export function describeLapseBriefly({ last, silentSince }: LiveMember): Lapse {
+	return {
+		silence: silentSince === undefined ? undefined : t('no response'),
+		last: last && t('before: {0}', listValues(last).join(', ')),
+	};
+}
+
 function listValues(member: MemberSummary): string[] {
 	const { version, dbSizeBytes } = member;
 	return [roleWord(member), ...(version ? [version] : []), ...(dbSizeBytes === undefined ? [] : [sizeOf(member)])];

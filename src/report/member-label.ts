@@ -1,3 +1,4 @@
+import type { Finding } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 
 type Named = Pick<MemberSummary, 'name' | 'endpoint' | 'id'>;
@@ -19,8 +20,17 @@ export function shortMemberLabel(member: Named, members: readonly Named[]): stri
 	const wordsOf = (name: string) => name.split(/(?=[-._])/);
 	const words = wordsOf(member.name);
 	const differsAt = (index: number) => names.some(name => wordsOf(name).at(index) !== words.at(index));
-	const start = Math.max(0, words.findIndex((_word, index) => differsAt(index)) - 1);
+	const differing = words.findIndex((_word, index) => differsAt(index));
+	// A number, or a part of an address, says little without the word before it.
+	const start = Math.max(
+		0,
+		words.slice(0, differing).findLastIndex(word => /[a-z]/i.test(word)),
+	);
 	const end = words.findLastIndex((_word, index) => differsAt(index - words.length)) + 1;
 	const kept = words.slice(start, end).join('');
 	return kept === '' ? member.name : `${start > 0 ? `…${kept.slice(1)}` : kept}${end < words.length ? '…' : ''}`;
+}
+
+export function isAboutMember({ subject }: Finding, { id, endpoint }: MemberSummary): boolean {
+	return subject.kind === 'member' && (subject.id && id ? subject.id === id : subject.endpoint === endpoint);
 }

@@ -36,6 +36,10 @@ host.postMessage('ready');
 
 function settle(): void {
 	host.setState({ key: document.querySelector<HTMLElement>('[data-key]')?.dataset['key'] });
+	document.documentElement.style.setProperty(
+		'--header-height',
+		`${document.querySelector('.top')?.clientHeight ?? 0}px`,
+	);
 	findNew('reveal')?.scrollIntoView({ block: 'start' });
 	const focused = findNew('focus');
 	if (document.hasFocus()) {

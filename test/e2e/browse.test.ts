@@ -7,7 +7,16 @@ import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { foldRow, openView, pointInExplorerMenu, startWindow, toggleRow, webviewOf } from './workbench.ts';
+import {
+	foldRow,
+	notification,
+	openView,
+	pointInExplorerMenu,
+	runAndPick,
+	startWindow,
+	toggleRow,
+	webviewOf,
+} from './workbench.ts';
 
 const owners = { cart: 'worker-1', checkout: 'worker-1', search: 'worker-1' };
 const podNameOf = (owner: string) => `${owner}-665b9d7fb-hgqq4`;
@@ -58,6 +67,7 @@ describe('A context that is only expanded @release', function () {
 				settings: {
 					...{ 'git.enabled': false, 'workbench.startupEditor': 'none', 'remote.autoForwardPorts': false },
 					'window.autoDetectColorScheme': true,
+					'chat.disableAIFeatures': false,
 					// One API server stands for three, on a machine that can be busy.
 					'quorum.severity': { 'kubernetes/api-server-missing': 'off', 'kubernetes/etcd-calls-slow': 'off' },
 				},
@@ -140,19 +150,31 @@ describe('A context that is only expanded @release', function () {
 		await hasIcon(/^Workloads2 failing/, 'error');
 		await row(/^Warning events1/).waitFor();
 		await hasIcon(/^prod/, 'error');
-		await inView('Findings', /^Kubelet has stopped reporting/).waitFor();
+		await inView('Findings', /^worker-2: Kubelet has stopped reporting/).waitFor();
 		await webviewOf(window).locator('.card', { hasText: 'worker-2' }).first().waitFor();
 		await webviewOf(window).locator('.card', { hasText: 'search' }).first().waitFor();
+		await webviewOf(window).locator('header a.main', { hasText: 'Check the Nodes…' }).waitFor();
 		await shoot('2-failing');
 	});
 
-	it('starts each failing row with its reason, at the default width', async () => {
+	it('starts each failing row with its object, at the default width', async () => {
 		await toggle(/^Warning events/);
 		await toggle(/^Workloads/);
 		await toggle(/^Nodes/);
-		const reasons = [/^not reportingworker-2/, /^CrashLoopBackOffcheckout · shop/, /^ImagePullBackOffsearch-665/];
+		const reasons = [/^worker-2not reporting/, /^checkoutCrashLoopBackOff · shop/, /^search-665.*ImagePullBackOff/];
 		for (const text of [...reasons, /^BackOffcheckout/]) await assertReadable(text);
+		assert.equal(await inView('Findings', /^shop\/checkout crashes/).getAttribute('aria-expanded'), null);
 		await shoot('3-reasons');
+	});
+
+	it('offers an unproved cause to the chat, and has a brief for any other assistant', async () => {
+		await webviewOf(window).getByRole('link', { name: 'Investigate in Chat' }).first().click();
+		await window.page.locator('.interactive-input-part', { hasText: 'quorum_read_logs' }).waitFor();
+		await window.screenshot('browse-chat');
+		await (await notification(window, 'Send the prompt')).getByRole('button', { name: 'Copy Brief' }).click();
+		await notification(window, 'was copied');
+		assert.match(await window.page.evaluate('navigator.clipboard.readText()'), /^# Causes\n> 1\. .*worker-2/m);
+		await window.runCommand('View: Toggle Secondary Side Bar Visibility');
 	});
 
 	it('says that they have returned, and keeps open rows and the selection', async () => {
@@ -174,28 +196,38 @@ describe('A context that is only expanded @release', function () {
 		await shoot('4-recovered');
 	});
 
-	it('loads the kinds and objects of a namespace, and again on Refresh', async () => {
-		for (const text of [/^Warning events/, /^Workloads/, /^Nodes/, /^Namespaces/, /^shop$/, /^ConfigMaps1/])
-			await toggle(text);
-		await row(/^prices/).click();
+	async function goTo(typed: string, label: RegExp): Promise<void> {
+		await window.page.getByPlaceholder('Type a part of a name').fill(typed);
+		await window.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: label }).waitFor();
+		await window.screenshot(`browse-go-to-${typed}`);
+		await window.page.keyboard.press('Enter');
+		await window.page.locator('.sidebar .monaco-list-row.selected', { hasText: label }).waitFor();
+	}
+
+	it('goes to an object, and then keeps its namespace current without a click', async () => {
+		for (const text of [/^Warning events/, /^Workloads/, /^Nodes/]) await toggle(text);
+		await window.runCommand('Quorum: Go to Object');
+		await goTo('rice', /^\s*prices/);
 		await window.page.locator('.editor-instance .view-line', { hasText: 'tea:' }).waitFor();
 		await server.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'stock', namespace: 'shop' } });
-		await row(/^Namespaces/).hover();
-		await row(/^Namespaces/)
-			.getByRole('button', { name: 'Refresh' })
-			.click();
+		await server.request('DELETE', `/api/v1/namespaces/shop/pods/${podNameOf('cart')}?gracePeriodSeconds=0`);
+		await report(true);
+		await hasIcon(/^shop$/, 'error');
+		await hasIcon(/^Pods2/, 'error');
 		await row(/^stock/).waitFor();
+		await row(/^ConfigMaps2/).waitFor();
 		await shoot('5-namespaces');
 	});
 
 	it('has the same rows in a backup', async () => {
+		await window.page.locator('.sidebar .monaco-list').first().press('Home');
 		await foldRow(row(/^prod/), 'closed');
 		await window.runCommand('View: Show Explorer');
 		await pointInExplorerMenu(window, 'shop.db', 'Open Backup as Cluster');
 		await window.page.keyboard.press('Enter');
 		await row(/^Workloads2 ready/).waitFor();
-		for (const text of [/^Namespaces/, /^kube-system/, /^Deployments/]) await foldRow(row(text), 'open');
-		await row(/^coredns/).click();
+		await runAndPick(window, 'Quorum: Go to Object', 'shop.db');
+		await goTo('dns deploy', /^\s*coredns/);
 		await window.page.locator('.editor-instance .view-line', { hasText: /kind:\sDeployment/ }).waitFor();
 		await shoot('6-backup');
 	});

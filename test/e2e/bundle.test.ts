@@ -5,7 +5,16 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { shopBundle, writeShopBundle } from '../support/shop-bundle.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { zipOf } from '../support/zip-of.ts';
-import { foldRow, pointInExplorerMenu, pointInMenu, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
+import {
+	foldRow,
+	pointInExplorerMenu,
+	pointInMenu,
+	rowOf,
+	runAndPick,
+	startWindow,
+	webviewOf,
+	widenSideBar,
+} from './workbench.ts';
 
 describe('A window with a support bundle @release', () => {
 	let dir: string;
@@ -41,10 +50,7 @@ describe('A window with a support bundle @release', () => {
 		const { page } = window;
 		const input = page.locator('.quick-input-widget input[type=text]').first();
 		const item = (text: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
-		await page.keyboard.press('F1');
-		await input.fill('>Quorum: Open Support Bundle');
-		await item('Open Support Bundle').click();
-		await item('An unpacked bundle').click();
+		await runAndPick(window, 'Quorum: Open…', 'Support Bundle', 'An unpacked bundle');
 		await item('..').waitFor();
 		await input.fill(`${path}/`);
 		await item('cluster-scoped-resources').waitFor();
@@ -70,7 +76,7 @@ describe('A window with a support bundle @release', () => {
 		const links = await webviewOf(window)
 			.locator('a[href^="command:"]')
 			.evaluateAll(all => all.map(each => /quorum\.(\w+)/.exec(each.getAttribute('href') ?? '')?.[1] ?? ''));
-		const harmless = /^(?:show\w+|copyFinding|diagnoseEtcd|exportReport|chooseClusterFiles)$/;
+		const harmless = /^(?:show\w+|copyFinding|investigate|exportReport|chooseClusterFiles)$/;
 		assert.ok(links.includes('showFinding'));
 		assert.deepEqual(
 			links.filter(name => !harmless.test(name)),
@@ -89,12 +95,12 @@ describe('A window with a support bundle @release', () => {
 	});
 
 	it('opens objects, and the logs of pods and nodes', async () => {
-		await rowOf(window, /^CrashLoopBackOffweb · shop/).click();
+		await rowOf(window, /^webCrashLoopBackOff · shop/).click();
 		await editor(/From.*deployments\.yaml.*kind:\s*Deployment/s).waitFor();
-		await choose(/^CrashLoopBackOffweb · shop/, 'Show Logs');
+		await choose(/^webCrashLoopBackOff · shop/, 'Show Logs');
 		await editor(/password=\(removed\).*relation\s*"orders"/s).waitFor();
 		await window.screenshot('bundle-log');
-		await choose(/^NotReadyw-2/, 'Show Logs');
+		await choose(/^w-2NotReady/, 'Show Logs');
 		await editor(/Skipping\s*pod\s*synchronization/).waitFor();
 		await foldRow(rowOf(window, /^Nodes2\/3/), 'closed');
 		await foldRow(rowOf(window, /^Logs4/), 'open');

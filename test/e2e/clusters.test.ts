@@ -6,7 +6,16 @@ import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startTcpProxy } from '../support/tcp-proxy.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { openView, pointInMenu, rowOf, startWindow, toggleRow, webviewOf, withoutTimedChecks } from './workbench.ts';
+import {
+	openView,
+	pointInMenu,
+	rowOf,
+	showChecks,
+	startWindow,
+	toggleRow,
+	webviewOf,
+	withoutTimedChecks,
+} from './workbench.ts';
 
 describe('The Clusters view with two connections and thousands of contexts', function () {
 	this.timeout(120_000);
@@ -84,7 +93,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await rowOf(window, /^prod.*not connected/).waitFor();
 		await rowOf(window, /^edge-0/).waitFor();
 		const titles = await window.page.locator('.sidebar .pane-header .title').allTextContents();
-		assert.deepEqual(titles, ['Clusters', 'Findings', 'Data Directories']);
+		assert.deepEqual(titles, ['Clusters', 'Findings']);
 		assert.equal(await statusCalls(prod), before);
 	});
 
@@ -120,6 +129,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 	});
 
 	it('has one row for checks, and the findings below their cluster', async () => {
+		await showChecks(window);
 		await choose(/^prod/, 'Diagnose etcd');
 		await rowOf(window, /^Checks\d+ passed/).waitFor({ timeout: 60_000 });
 		await choose(/^staging/, 'Diagnose etcd');
@@ -176,8 +186,8 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		const leader = Number(/cp-(\d)/.exec(await rowOf(window, /^cp-\dleader/).innerText())?.[1]) - 1;
 		await Promise.all([leader, (leader + 1) % 3].map(index => prod.member(index).kill()));
 		await icon(/^prod.*no quorum/, 'error').waitFor();
-		await icon(new RegExp(`^cp-${leader + 1}no (answer for|response)`), 'error').waitFor();
-		await rowOf(window, /^prod\d+ errors/).waitFor();
+		await icon(new RegExp(`^cp-${leader + 1}no response`), 'error').waitFor();
+		await rowOf(window, /^prod\d+ error/).waitFor();
 		await window.screenshot('clusters-no-quorum');
 		assert.equal(await rowOf(window, /^cp-\dleader/).count(), 0);
 	});

@@ -7,7 +7,7 @@ import { endChild, start } from '../../scripts/setup/exec.mjs';
 import { cacheDir, node24, root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { buttonOfPlan, planOf } from './plan.ts';
+import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
 import { rowOf, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 const MiB = 1024 * 1024;
@@ -104,7 +104,7 @@ describe('The demo of `npm start` @release', function () {
 		await page.getByRole('tab', { name: /etcd-cp-2\.yaml/ }).click({ button: 'middle' });
 	});
 
-	it('is repaired by its main button', async () => {
+	it('is repaired by its main button, which promotes the learner first', async () => {
 		const page = webviewOf(window);
 		// On a busy machine, the members are really slow.
 		const settings = join(/Files that describe it: (.+)/.exec(printed)?.[1] ?? dir, '.vscode');
@@ -112,12 +112,19 @@ describe('The demo of `npm start` @release', function () {
 		writeFileSync(join(settings, 'settings.json'), JSON.stringify(withoutTimedChecks));
 		assert.ok((await fetchDatabaseSize('cp-2')) > 256 * MiB);
 		await mainButton().click();
+		await pressInPlan(window, 'Promote cp-3 First…');
+		await buttonOfPlan(window, 'Run Plan');
+		await screenshotInBothThemes('demo-promote');
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, 'completed').waitFor({ timeout: 90_000 });
+		await mainButton().filter({ hasText: 'Free Space…' }).click();
+		await planOf(window, 'the other members continue').waitFor();
 		const run = await buttonOfPlan(window, 'Run Plan');
 		await screenshotInBothThemes('demo-plan');
 		await run.click();
 		await planOf(window, /Freed [\d.]+ MiB/).waitFor({ timeout: 90_000 });
 		await page.locator('h1').filter({ hasNotText: 'quota' }).waitFor();
-		await rowOf(window, 'Database size is close to its quota').waitFor({ state: 'detached' });
+		await rowOf(window, 'Database fills its space quota').waitFor({ state: 'detached' });
 		await screenshotInBothThemes('demo-repaired');
 		assert.ok((await fetchDatabaseSize('cp-2')) < 128 * MiB);
 	});
@@ -132,21 +139,18 @@ describe('The demo of `npm start` @release', function () {
 		// The last folder of the PATH has no `node`.
 		await runInTerminal('echo "version $(PATH=${PATH##*:} quorum --version)"', `version ${version}`);
 		const check = '--check etcd/learner-not-promoted --fail-on warning';
-		await runInTerminal(`quorum diagnose --connection demo --window 0 ${check}; echo "code $?"`, 'code 1');
+		await runInTerminal(`quorum diagnose --connection demo --window 0 ${check}; echo "code $?"`, 'code 0');
 		await window.screenshot('terminal');
 		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
-	it('ends all green after the next main button', async () => {
+	it('ends all green ', async () => {
 		const page = webviewOf(window);
-		await mainButton().filter({ hasText: 'Promote to Voter…' }).click();
-		const run = await buttonOfPlan(window, 'Run Plan');
-		await screenshotInBothThemes('demo-promote');
-		await run.click();
-		await planOf(window, 'completed').waitFor({ timeout: 90_000 });
 		await page.locator('header.healthy').waitFor({ timeout: 60_000 });
 		await window.page.locator('.statusbar-item .codicon-pass').waitFor();
 		await screenshotInBothThemes('demo-green');
+		assert.equal(await rowOf(window, 'diagnosing…').count(), 0);
+		assert.equal(await page.locator('.resolved .step-done').count(), 1);
 	});
 
 	it('finds a task in the palette by its word, and has a keybinding that no other command has', async () => {

@@ -5,6 +5,7 @@ import { startDemoCluster } from '../../scripts/demo/cluster.ts';
 import { writeDemoWorkspace } from '../../scripts/demo/workspace.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import type { Cluster } from '../support/etcd-cluster.ts';
+import { until } from '../support/operations.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import {
 	assertAccessible,
@@ -73,7 +74,7 @@ describe('A window with a faulty cluster', () => {
 		await window.screenshot('diagnosed');
 		assert.match(await rowOf(window, /^cp-2/).innerText(), /follower|leader/);
 		assert.match(await rowOf(window, /^cp-3/).innerText(), /learner/);
-		for (const finding of ['Learner has not been promoted', 'Database size is close to its quota']) {
+		for (const finding of ['cp-3: Learner has not been promoted', 'Database fills its space quota']) {
 			await rowOf(window, finding).waitFor();
 		}
 	});
@@ -104,14 +105,22 @@ describe('A window with a faulty cluster', () => {
 		await window.page.keyboard.press('Escape');
 	});
 
-	it('has the change of the files first at the lightbulb', async () => {
+	it('edits this file with the first fix, at the first press', async () => {
 		const { page } = window;
 		await page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().getByText('--quota').click();
-		const actions = await openLightbulb(window, 'Raise Quota');
+		// VS Code itself drops a request that comes within 250 ms after a move of the cursor.
+		await page.waitForTimeout(1000);
+		await page.keyboard.press('Control+.');
+		const actions = page.locator('.action-widget .monaco-list-row.action');
+		await actions.filter({ hasText: 'Raise Quota' }).waitFor();
 		await window.screenshot('lightbulb');
 		assert.match(await actions.first().innerText(), /^Raise Quota to 2 GiB/);
 		assert.ok((await actions.count()) <= 6);
-		await page.keyboard.press('Escape');
+		await page.keyboard.press('Enter');
+		await page.locator('.view-line', { hasText: '--quota-backend-bytes=2147483648' }).waitFor();
+		assert.equal(await page.locator('.bulk-edit-panel').count(), 0);
+		await page.keyboard.press('Control+Z');
+		await page.locator('.view-line', { hasText: '=2147483648' }).waitFor({ state: 'detached' });
 	});
 
 	it('shows the report with a diagram and links to the manifests', async () => {
@@ -125,26 +134,41 @@ describe('A window with a faulty cluster', () => {
 		await window.page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().waitFor();
 	});
 
-	it('writes only the file that is chosen in the preview, although Auto Save is on', async () => {
+	function changed(): string[] {
 		const folder = join(dir, 'demo-cluster', 'manifests');
-		const changed = () =>
-			readdirSync(folder).filter(name => readFileSync(join(folder, name), 'utf8').includes('CorruptCheck'));
+		return readdirSync(folder).filter(name => readFileSync(join(folder, name), 'utf8').includes('CorruptCheck'));
+	}
+
+	it('changes only the marked file with the first fix of a finding in several files', async () => {
+		const { page } = window;
+		await rowOf(window, /^Data corruption checks/).click();
+		await page.locator('.tab.active', { hasText: 'etcd-cp-1.yaml' }).waitFor();
+		const actions = await openLightbulb(window, 'Files');
+		assert.match(await actions.first().innerText(), /CorruptCheck/);
+		await page.keyboard.press('Enter');
+		const question = page.locator('.monaco-dialog-box', { hasText: 'restarts its pod' });
+		await question.waitFor();
+		assert.deepEqual(changed(), []);
+		await question.getByRole('button', { name: 'Change File' }).click();
+		await until(() => changed().length > 0, 'the saved file');
+		assert.deepEqual(changed(), ['etcd-cp-1.yaml']);
+	});
+
+	it('writes only the file that is chosen in the preview, although Auto Save is on', async () => {
 		await window.runCommand('Quorum: Show Report');
 		const card = webviewOf(window).locator('.card', { hasText: 'Data corruption checks are disabled' });
 		// The card is collapsed only if the report has a cause.
 		await card.evaluate(element => element.setAttribute('open', ''));
 		await card.getByRole('link', { name: /Change \d Files/ }).click();
 		const preview = window.page.locator('.bulk-edit-panel');
-		const row = preview.locator('.monaco-list-row', { hasText: 'etcd-cp-1.yaml' });
+		const row = preview.locator('.monaco-list-row', { hasText: 'etcd-cp-2.yaml' });
 		await row.waitFor();
 		await window.screenshot('change-files');
-		assert.deepEqual(changed(), []);
+		assert.deepEqual(changed(), ['etcd-cp-1.yaml']);
 		await row.locator('.edit-checkbox').click();
 		await preview.getByRole('button', { name: 'Apply' }).click();
-		await notification(window, /Changed: manifests.etcd-cp-1\.yaml\. /);
-		for (const deadline = Date.now() + 30_000; changed().length === 0 && Date.now() < deadline;) {
-			await window.page.waitForTimeout(100);
-		}
-		assert.deepEqual(changed(), ['etcd-cp-1.yaml']);
+		await notification(window, /Changed: manifests.etcd-cp-2\.yaml\. /);
+		await until(() => changed().length > 1, 'the saved file');
+		assert.deepEqual(changed(), ['etcd-cp-1.yaml', 'etcd-cp-2.yaml']);
 	});
 });

@@ -8,7 +8,7 @@ import { startCluster, type Cluster, type Member } from '../support/etcd-cluster
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { foldRow, openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
 
 const quotaBytes = 16 * 1024 * 1024;
 
@@ -152,22 +152,16 @@ describe('A window with the files of two clusters @release', function () {
 	});
 
 	it('ignores a finding in all views together', async () => {
-		const badge = window.page.locator('.activitybar .action-item', {
-			has: window.page.locator('[aria-label^="Quorum"]'),
-		});
-		const count = Number(await badge.locator('.badge-content').innerText());
 		const quota = card('Database fills its space quota').locator('li');
 		await showOnlyMarkers('quota-near-limit');
 		await markers('prod-cp-1.yaml').waitFor();
-		const status = window.page.locator('.statusbar-item[id$="quorum.status"]', { hasText: 'production' });
-		const warnings = Number(/(\d+) warnings/.exec(await status.innerText())?.[1]);
+		await foldRow(rowOf(window, /^cp-\d \+2: Database fills/), 'open');
 		const row = rowOf(window, /cp-1\s*uses \d+ %/);
 		await pointInMenu(window, row, 'Ignore Here');
 		await window.page.keyboard.press('Enter');
 		await cursorIsAt('prod-cp-1.yaml', /quorum-ignore/);
 		await markers('prod-cp-1.yaml').waitFor({ state: 'detached' });
-		await badge.locator('.badge-content', { hasText: `${count - 1}` }).waitFor();
-		await status.filter({ hasText: `${warnings - 1} warnings` }).waitFor();
+		await rowOf(window, /^cp-\d \+1: Database size is close/).waitFor();
 		await row.waitFor({ state: 'detached' });
 		await window.runCommand('File: Save');
 		await tab('production').click();
@@ -191,7 +185,7 @@ describe('A window with the files of two clusters @release', function () {
 		await markers('Node.worker-1.yaml').waitFor();
 		await page().locator('a.place', { hasText: 'Node/worker-1' }).first().click();
 		await cursorIsAt('Node.worker-1.yaml', /status:\s"False"/);
-		await window.page.locator('.editor-instance .squiggly-error').waitFor();
+		await window.page.locator('.editor-instance .squiggly-warning').waitFor();
 	});
 
 	it('keeps the Node and the answers after a reload in an outage', async () => {
@@ -202,7 +196,7 @@ describe('A window with the files of two clusters @release', function () {
 		await page().locator('a.place', { hasText: 'Node/worker-1' }).first().click();
 		await cursorIsAt('Node.worker-1.yaml', /status:\s"False"/);
 		await window.page.locator('.view-line', { hasText: /Last\sknown\sstate/ }).waitFor();
-		await window.page.locator('.editor-instance .squiggly-error').waitFor();
+		await window.page.locator('.editor-instance .squiggly-warning').waitFor();
 		await window.screenshot('files-last-known-node');
 		await tab('production').click();
 		await page().getByText('Files of this cluster: 3 of 5.').waitFor();

@@ -19,6 +19,7 @@ import {
 	packageDouble,
 	pointInMenu,
 	rowOf,
+	showChecks,
 	startWindow,
 	toggleRow,
 	untilAtRest,
@@ -198,6 +199,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('diagnoses the cluster, and lists what it could not check', async function () {
 		this.timeout(120_000);
+		await showChecks(window);
 		await choose(rowOf(window, /^healthy/), 'Diagnose Kubernetes Cluster');
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
 		// Only etcd reports its leader, so the client certificate was used.

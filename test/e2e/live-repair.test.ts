@@ -71,12 +71,12 @@ describe('A window in which NOSPACE is repaired without a diagnosis @release', f
 
 	it('opens the card of a finding that is in no file', async () => {
 		await window.runCommand('View: Close All Editors');
-		await rowOf(window, /^NOSPACE alarm is active/).click();
+		await rowOf(window, /^m0: Database fills/).click();
 		await page().locator('.card:focus', { hasText: 'Database fills its space quota' }).waitFor();
 	});
 
 	it('raises the quota with the main button, and then ticks that step off', async () => {
-		await mainButton('Raise Quota…').click();
+		await mainButton('Restart Members with 2 GiB…').click();
 		await pressInPlan(window, 'Run Plan');
 		await buttonOfPlan(window, 'Mark as Done');
 		await screenshot('2-raise');

@@ -84,7 +84,7 @@ describe('The logs and events of a cluster @release', function () {
 		window.page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
 	const tab = (name: RegExp) => window.page.locator('.tabs-container .tab', { hasText: name }).first();
 	const titleButton = (name: string) => window.page.locator(`.editor-actions [aria-label^="${name}"]`).first();
-	const podRow = () => rowOf(window, new RegExp(`^\\w+${pod}`));
+	const podRow = () => rowOf(window, new RegExp(`^${pod}`));
 
 	const choose = async (row: Locator, action: string, result: Locator) => {
 		await pointInMenu(window, row, action);
@@ -224,6 +224,28 @@ describe('The logs and events of a cluster @release', function () {
 		await choose(rowOf(window, /^prod/), 'Diagnose Kubernetes Cluster', window.page.locator('iframe.webview.ready'));
 		await link.click({ timeout: 60_000 });
 		await line('while hidden').waitFor();
+	});
+
+	it('merges the logs of all pods of an owner, and follows them', async () => {
+		const other = createPod(true);
+		await cluster.createAll([{ ...other, metadata: { ...other.metadata, name: 'web-5d8f-b2' } }]);
+		kubelet.logs.write('web-5d8f-b2/app', 'second pod starts');
+		await expand(/^prod/);
+		await expand(/^Workloads/);
+		await choose(rowOf(window, /^web.*0\/2/), 'Show Logs', line('Following 2 of 2 pods'));
+		for (const [index, log] of ['web-5d8f-b2/app', app, 'web-5d8f-b2/app'].entries()) {
+			kubelet.logs.write(log, `turn ${index}`);
+			await window.page.waitForTimeout(5);
+		}
+		await line('b2] turn 2').waitFor();
+		const tops = await Promise.all(
+			['b2] turn 0', 'x7k2p] turn 1', 'b2] turn 2'].map(async text => (await line(text).boundingBox())?.y),
+		);
+		assert.deepEqual(
+			tops,
+			tops.toSorted((a, b) => a - b),
+		);
+		await screenshot('9-merged');
 	});
 });
 

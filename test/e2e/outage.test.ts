@@ -74,13 +74,13 @@ describe('A window on a cluster that loses quorum @release', () => {
 	it('shows the loss of two members in tree, page, status bar and markers, with its steps', async () => {
 		await Promise.all([cluster.member(0).kill(), cluster.member(1).kill()]);
 		await rowOf(window, /^prod.*no quorum/).waitFor();
-		await rowOf(window, /^m0.*no answer for \d+ s/).waitFor();
+		await rowOf(window, /^m0no response/).waitFor();
 		await headline(/^Reads and writes fail/).waitFor();
 		await statusBar(/prod: no quorum, 1\/3 respond$/).waitFor();
 		await marker('etcd/quorum-lost').waitFor();
 		assert.equal(await webviewOf(window).locator('header.error').count(), 1);
-		assert.doesNotMatch(await rowOf(window, /^m1/).innerText(), /(?<!ago: )leader/);
-		await rowOf(window, /^m1.* ago: (leader|follower), 3\./).waitFor();
+		assert.doesNotMatch(await rowOf(window, /^m1/).innerText(), /(?<!before: )leader/);
+		await rowOf(window, /^m1.* before: (leader|follower), 3\./).waitFor();
 		await webviewOf(window).locator('.card', { hasText: 'Start m0 and m1 again' }).waitFor();
 		await assertAccessible(window);
 		await window.screenshot('outage-lost');

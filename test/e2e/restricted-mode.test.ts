@@ -62,8 +62,8 @@ describe('A window with an untrusted workspace', function () {
 	});
 
 	it('does not use the kubeconfig of the workspace', async () => {
-		await window.runCommand('Quorum: Diagnose Kubernetes Cluster');
-		await notification(window, 'is not used because this workspace is not trusted');
+		await window.runCommand('Quorum: Diagnose etcd');
+		await window.page.getByPlaceholder('is not used because this workspace is not trusted').waitFor();
 		assert.ok(!existsSync(started()));
 	});
 });

@@ -102,20 +102,26 @@ describe('A window of a new user @release', () => {
 		await row.waitFor({ state: 'detached' });
 	});
 
-	it('shows a sample report from the last step of the walkthrough', async () => {
+	it('shows a sample report after the three tasks of the walkthrough', async () => {
 		const { page } = window;
 		await window.runCommand('Welcome: Open Walkthrough...');
 		await page.locator('.quick-input-widget input[type=text]').first().fill('Quorum');
 		await page.locator('.quick-input-list .monaco-list-row').first().click();
 		const steps = page.locator('.getting-started-step');
 		await steps.first().waitFor();
-		assert.ok((await steps.count()) <= 6);
-		await steps.last().click();
+		assert.deepEqual((await steps.locator('.step-title').allTextContents()).slice(0, 3), [
+			'Browse your clusters',
+			'Diagnose etcd',
+			'Edit a kubeadm file',
+		]);
+		await steps.nth(3).click();
 		await window.screenshot('walkthrough');
-		await steps.last().locator('.monaco-button').click();
+		await steps.nth(3).locator('.monaco-button').click();
 		const report = webviewOf(window);
 		await report.locator('.diagram').getByText('cp-3', { exact: true }).waitFor({ timeout: 20_000 });
 		await rowOf(window, 'sample').waitFor();
+		await report.locator('header a.main', { hasText: 'Go to the Line' }).waitFor();
+		await report.getByText('quorum member promote cp-3').waitFor();
 		await window.screenshot('sample');
 		await window.runCommand('View: Close All Editors');
 	});

@@ -195,3 +195,31 @@ export async function pointInMenu({ page }: BrowserWindow, row: Locator, action:
 		}
 	}
 }
+
+/** Saves `NAME-light.png` and `NAME-dark.png`. */
+export async function photographInBothThemes(window: BrowserWindow, name: string): Promise<void> {
+	for (let count = 0; count < 2; count++) {
+		const isDark = (await window.page.locator('.monaco-workbench.vs-dark').count()) > 0;
+		await window.screenshot(`${name}-${isDark ? 'dark' : 'light'}`);
+		await window.runCommand('Preferences: Toggle between Light/Dark Themes');
+		await window.page.locator(`.monaco-workbench.${isDark ? 'vs' : 'vs-dark'}`).waitFor();
+		await window.page.waitForTimeout(500);
+	}
+}
+
+/** Runs a command from the palette, and selects one item in each list that follows. */
+export async function runAndPick(window: BrowserWindow, command: string, ...items: (string | RegExp)[]): Promise<void> {
+	await window.runCommand(command);
+	for (const hasText of items) {
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText }).first().click();
+	}
+}
+
+/** Shows the row of the checks, through the menu of the Clusters view. */
+export async function showChecks({ page }: BrowserWindow): Promise<void> {
+	const header = page.locator('.pane-header', { hasText: 'Clusters' });
+	await header.hover();
+	await header.locator('[aria-label^="More Actions"]').click();
+	await page.locator('.context-view .action-label', { hasText: 'Show or Hide Checks' }).hover();
+	await page.keyboard.press('Enter');
+}

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import { listNamespaceRows } from '../../src/app/browse/namespace-rows.ts';
+import { ObjectIndex } from '../../src/app/browse/object-index.ts';
 import { objectText } from '../../src/app/browse/object-text.ts';
 import { limitsOf } from '../../src/app/kubernetes/diagnose.ts';
 import { openCluster } from '../../src/kubernetes/client/open-cluster.ts';
+import { answerObjects } from '../../src/mcp/readers/objects.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { grantOf } from '../support/quorum-kubernetes.ts';
 
@@ -65,6 +67,32 @@ describe('The rows below Namespaces on a real API server @release', function () 
 
 	const open = (rows, label) => rows.find(row => row.label === label).load();
 	const linesOf = rows => rows.map(({ label, description }) => `${label} ${description}`.trim());
+
+	it('can be searched, by a limited user in the own namespace', async () => {
+		const count = async (user: string) => {
+			const index = new ObjectIndex();
+			await index.read((await connect(user)).cluster, 'shop', () => undefined, AbortSignal.timeout(60_000));
+			assert.ok(!JSON.stringify(index.search('', 10_000)).includes(password));
+			return [
+				...['settings-', 'shop/first', 'database'].map(typed => index.search(typed, 1).total),
+				index.incomplete.size > 0,
+			];
+		};
+		assert.deepEqual(
+			[await count('admin'), await count('dev')],
+			[
+				[130, 1, 1, false],
+				[130, 0, 0, true],
+			],
+		);
+	});
+
+	it('are read by an assistant, except for Secrets', async () => {
+		const { cluster } = await connect('admin');
+		const read = query => answerObjects({ facts: {}, objects: cluster }, query, AbortSignal.timeout(60_000));
+		assert.equal((await read({ kind: 'carts.shop.example', name: 'first' })).object.kind, 'Cart');
+		assert.ok(!(await read({})).kinds.includes('Secret'));
+	});
 
 	it('are the kinds that have objects, with their number, and each object can be shown', async () => {
 		const { cluster, namespaces } = await connect('admin');

@@ -1,7 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { isSecretName, removed, withoutKnownSecrets } from '../../base/secrets.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
-import { componentOf, containerFlags, controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { componentOf, containerFlags, controlPlanePods, isMirror, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
@@ -25,7 +26,8 @@ export function findMissingComponent({ check, anchor }: Finding): string | undef
 /** API servers, controller managers and schedulers, the failing ones first. Without their pods, the API server that was asked. */
 export function makeControlPlaneSection(seen: Seen): Row | undefined {
 	const facts = keepSystemPods(seen.facts);
-	const pods = controlPlanePods(facts.pods?.objects ?? []).filter(pod => componentOf(pod) !== 'etcd');
+	const ofKubeadm = controlPlanePods(facts.pods?.objects ?? []);
+	const pods = ofKubeadm.length > 0 ? ofKubeadm.filter(pod => componentOf(pod) !== 'etcd') : listOpenShiftPods(seen);
 	const asked = controlPlaneOf(facts)?.apiServer;
 	if (pods.length === 0 && !asked) {
 		return undefined;
@@ -50,8 +52,14 @@ export function makeControlPlaneSection(seen: Seen): Row | undefined {
 	};
 }
 
+/** Each component has a namespace of its own, which it shares with installers and guards. */
+function listOpenShiftPods({ facts: { pods } }: Seen): KubeObject[] {
+	const names = ['apiserver', 'controller-manager', 'scheduler'];
+	return pods ? names.flatMap(name => inNamespace(pods.objects, `openshift-kube-${name}`).filter(isMirror)) : [];
+}
+
 function makeComponentRow(pod: KubeObject, seen: Seen): Row {
-	const component = componentOf(pod) ?? '';
+	const component = componentOf(pod) ?? pod.metadata.namespace?.replace('openshift-', '') ?? '';
 	const lease = seen.facts.leases?.objects.find(
 		({ metadata }) => metadata.namespace === 'kube-system' && metadata.name === component,
 	);

@@ -81,7 +81,7 @@ function makeSetRow(set: EtcdSet, seen: Seen): Row & { readonly mark: Mark; read
 		members.map(({ name: id, memberName, object, exists }): Row =>
 			exists
 				? makePodRow(object, seen, memberName)
-				: { id, label: t('no pod'), description: memberName, mark: 'unready' },
+				: { id, label: memberName, description: t('no pod'), mark: 'unready' },
 		);
 	return {
 		id: labelOfSet(set),

@@ -74,7 +74,8 @@ function makeEventRow(group: EventGroup, links: readonly EventLink[], now: numbe
 			withoutSecretsIn(group.message),
 			joinWords(about && objectLabel(about), ...group.nodes, ages.join(' – ')),
 		],
-		...(group.severity === 'info' ? { icon: 'info' } : { mark: group.severity }),
+		// Gray, because an event is the past. Only a finding says that something fails now.
+		icon: group.severity,
 		object: about,
 		children: links.map(({ words, finding, cause }, index) => ({
 			id: String(index),

@@ -33,6 +33,7 @@ export async function listNamespaceRows(cluster: ReadableCluster, ownNamespace: 
 		label: name,
 		description: cells.get('Status') === 'Active' ? '' : (cells.get('Status') ?? ''),
 		icon: 'symbol-namespace',
+		scope: { namespace: name },
 		load: () => loadKinds(name),
 	});
 	const shared = { id: 'no namespace', label: t('Cluster-wide'), description: '', icon: 'globe' };
@@ -42,7 +43,7 @@ export async function listNamespaceRows(cluster: ReadableCluster, ownNamespace: 
 		}
 		return [makeRow({ name: ownNamespace, cells: new Map() }), makeNoteRow('denied', error.message)];
 	});
-	return [{ ...shared, load: () => loadKinds(undefined) }, ...rows];
+	return [{ ...shared, scope: { namespace: undefined }, load: () => loadKinds(undefined) }, ...rows];
 }
 
 /** Leaves out the kinds that have no object, and those that the user cannot list. */
@@ -61,6 +62,7 @@ async function listKindRows(cluster: ReadableCluster, known: Kinds, namespace: s
 		description: joinWords(count, isCustom(kind) && kind.group),
 		details: [resourceInWords(kind)],
 		icon: 'folder',
+		scope: { namespace, kind: kind.kind },
 		load: () => listPage(cluster, kind, namespace, line => makeObjectRow(kind, namespace, line)),
 	});
 	const filled = probed.flatMap(({ kind, first }) =>
@@ -130,7 +132,7 @@ async function listPage(
 /** Columns whose values need no heading, in the order in which they are shown. */
 const plainColumns = ['Status', 'Phase', 'Ready', 'Reason', 'Object', 'Type', 'Schedule', 'Age'];
 
-/** It is read once, so it is never green. */
+/** No check may have looked at it, so it is never green. */
 function makeObjectRow(
 	{ group, versions, kind }: Kind,
 	namespace: string | undefined,
@@ -145,9 +147,10 @@ function makeObjectRow(
 	const apiVersion = group === '' ? versions[0] : `${group}/${versions[0]}`;
 	return {
 		id: name,
-		...(isUnready
-			? { label: status, description: joinWords(name, ...words.slice(1)), mark: 'unready' }
-			: { label: name, description: joinWords(...words), icon: 'file' }),
+		label: name,
+		description: joinWords(...words),
+		...(isUnready ? { mark: 'unready' } : { icon: 'file' }),
+		scope: { namespace, kind, name },
 		details: [...cells].map(([heading, text]) => `${heading}: ${text}`),
 		object: { apiVersion, kind, ...(namespace !== undefined && { namespace }), name },
 	};

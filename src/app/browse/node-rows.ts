@@ -42,16 +42,15 @@ const sortByName = memoize(({ objects }: Listing) =>
 	objects.toSorted((a, b) => collator.compare(a.metadata.name, b.metadata.name)),
 );
 
-/** A failing node has the reason as its label, because the names of clouds would leave no room for it. */
 function makeNodeRow({ node, problems, mark }: JudgedNode): Row {
 	const { name } = node.metadata;
 	const reason = describeFailure(node, problems);
 	const roles = Object.keys(labelsOf(node)).filter(label => label.startsWith(rolePrefix));
 	return {
 		id: name,
-		label: reason ?? name,
+		label: name,
 		description: joinWords(
-			reason === undefined ? (problems[0]?.title ?? t('ready')) : name,
+			reason ?? problems[0]?.title ?? t('ready'),
 			fieldOf(node, 'spec', 'unschedulable') === true && t('cordoned'),
 			...roles.map(label => label.slice(rolePrefix.length)),
 			kubeletVersionOf(node),

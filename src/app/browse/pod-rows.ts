@@ -35,7 +35,6 @@ export function describeUnreadyPod(pod: KubeObject, { facts }: Pick<Seen, 'facts
 	return status === 'Running' ? 'NotReady' : status;
 }
 
-/** A pod that is not ready has the reason as its label, because its name would leave no room for it. */
 export function makePodRow(pod: KubeObject, seen: Seen, name = pod.metadata.name, ...more: readonly string[]): Row {
 	const problems = findProblems(seen, pod);
 	const restarts = containerStatusesOf(pod).reduce((sum, each) => sum + each.restarts, 0);
@@ -46,9 +45,8 @@ export function makePodRow(pod: KubeObject, seen: Seen, name = pod.metadata.name
 	];
 	return {
 		id: pod.metadata.name,
-		...(isPodReady(pod)
-			? { label: name, description: joinWords(problems[0]?.title, ...words) }
-			: { label: describeUnreadyPod(pod, seen), description: joinWords(name, ...words) }),
+		label: name,
+		description: joinWords(isPodReady(pod) ? problems[0]?.title : describeUnreadyPod(pod, seen), ...words),
 		mark: markPod(pod, seen),
 		details: problems.map(({ message }) => message),
 		object: referenceOf(pod),

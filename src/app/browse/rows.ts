@@ -30,6 +30,8 @@ export interface Row {
 	readonly children?: readonly Row[] | (() => readonly Row[]) | undefined;
 	/** Shown before the children. */
 	readonly findings?: readonly Finding[];
+	/** The objects that it stands for. It shows the worst state of them. */
+	readonly scope?: { readonly namespace: string | undefined; readonly kind?: string; readonly name?: string };
 	/** Requests the children from the API server. */
 	readonly load?: () => Promise<readonly Row[]>;
 }

@@ -65,8 +65,8 @@ function makeOwnerRow(workload: JudgedWorkload, seen: Seen, isOpen: boolean): Ro
 	const reason = worst && !isPodReady(worst) ? describeUnreadyPod(worst, seen) : findCondition(workload, seen);
 	return {
 		id: key,
-		label: reason ?? owner.name,
-		description: joinWords(reason === undefined ? problems[0]?.title : owner.name, ...words),
+		label: owner.name,
+		description: joinWords(reason ?? problems[0]?.title, ...words),
 		mark,
 		details: problems.map(({ message }) => message),
 		object: owner,

@@ -5,6 +5,7 @@ import type { Course, Moment, ResolvedTrouble, Trouble } from '../../model/cours
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { conditionOf } from '../../model/kubernetes.ts';
+import { subjectKey } from '../../model/subject.ts';
 import {
 	delaySymptoms,
 	dependentSymptoms,
@@ -13,6 +14,7 @@ import {
 	waitingSymptoms,
 } from '../../model/symptom-checks.ts';
 import { createCardId, listCards, readSource, signKey, type Card } from '../../report/page/cards.ts';
+import { labelProblem } from '../../report/page/problem-label.ts';
 import { followSteps, type Look } from './course-steps.ts';
 
 /** A trouble whose checks cannot run for this long is forgotten, without a claim that it has ended. */
@@ -52,9 +54,13 @@ export function followTroubles(earlier: Pick<Course, 'troubles' | 'memory'>, now
 		return {
 			id,
 			source: readSource(about),
-			title: before && before.steps.length > 0 && !before.hasOnlySymptoms ? before.title : about.title,
+			title:
+				before && ((before.steps.length > 0 && !before.hasOnlySymptoms) || (before.cause && !cause))
+					? before.title
+					: labelProblem(about),
 			cause: before?.cause ?? (cause && { because: cause.because, impact: cause.impact }),
 			signs: new Map(defining.map(finding => [signKey(finding), finding.check])),
+			objects: about.findings.flatMap(({ subject }) => (subject.kind === 'object' ? subjectKey(subject) : [])),
 			hasOnlySymptoms: defining.every(({ check }) => symptoms.has(check)),
 			start: before?.start ?? findStart(defining, earlier, now),
 			seenAt: now.at,

@@ -1,10 +1,12 @@
 import { t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
-import type { Report } from '../../engine/report.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
 import { isPortClosed } from '../../etcd/analysis/quorum.ts';
 import type { Course, Moment, Period, PlanRun, ResolvedTrouble, TimelineEntry } from '../../model/course.ts';
 import type { Facts } from '../../model/facts.ts';
 import { failedReplies, isOmitted } from '../../model/reply.ts';
+import { gradeFinding } from '../../report/grade.ts';
+import { signKey } from '../../report/page/cards.ts';
 import { describeFault } from '../../report/page/course-section.ts';
 import { followEvents } from './course-events.ts';
 import { followOutage, listWorking } from './course-outage.ts';
@@ -105,7 +107,7 @@ function advance(before: Course, seen: Sighting, plans: readonly PlanRun[]): Cou
 		troubles: followed.troubles,
 		resolved: listResolved(before, followed, at),
 		outage,
-		recovery: outage ? undefined : ended ? { start: ended.start, end: ended.end } : findRecovery(before, followed, at),
+		recovery: outage ? undefined : ended ? { start: ended.start, end: ended.end } : findRecovery(before, followed, now),
 		notice,
 		memory: {
 			clusterId: report.cluster.id || memory.clusterId,
@@ -144,8 +146,11 @@ function describeGap(from: number, to: number): TimelineEntry {
 }
 
 function listResolved(before: Course, { troubles, resolved }: FollowedTroubles, at: number): ResolvedTrouble[] {
+	// A pod that was not ready and now crashes is no better.
+	const failing = new Set(troubles.filter(({ seenAt }) => seenAt === at).flatMap(({ objects }) => objects));
 	const lasted = resolved.filter(
-		({ cause, start }) => cause ?? (start.after !== undefined || at - start.at >= briefMs),
+		({ cause, start, objects }) =>
+			cause ?? ((start.after !== undefined || at - start.at >= briefMs) && !objects.some(key => failing.has(key))),
 	);
 	const kept = before.resolved.filter(
 		({ id, end, signs }) =>
@@ -157,7 +162,11 @@ function listResolved(before: Course, { troubles, resolved }: FollowedTroubles, 
 }
 
 /** Without an outage, a cluster has recovered when the last cause that harmed it is resolved. */
-function findRecovery(before: Course, { troubles, begun, resolved }: FollowedTroubles, at: number): Period | undefined {
+function findRecovery(
+	before: Course,
+	{ troubles, begun, resolved }: FollowedTroubles,
+	{ at, report }: Judged,
+): Period | undefined {
 	const harms = ({ cause }: Course['troubles'][number]) => cause !== undefined && cause.impact !== 'load';
 	const [last] = resolved.filter(harms).sort((a, b) => a.start.at - b.start.at);
 	const { recovery } = before;
@@ -167,7 +176,12 @@ function findRecovery(before: Course, { troubles, begun, resolved }: FollowedTro
 	if (last && !isAftermath && !troubles.some(harms)) {
 		return { start: last.start, end: last.end };
 	}
-	return isShown ? recovery : undefined;
+	const errors = findingsOf(report)
+		.filter(finding => gradeFinding(report, finding) === 'error')
+		.map(signKey);
+	const isOvertaken =
+		isShown && troubles.some(({ start, signs }) => start.at > recovery.end.at && errors.some(key => signs.has(key)));
+	return isShown && !isOvertaken ? recovery : undefined;
 }
 
 /** Equal for two courses that views show in the same way. */

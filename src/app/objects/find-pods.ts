@@ -7,7 +7,7 @@ import type { ListQuery } from '../../kubernetes/client/calls.ts';
 import { denialOf } from '../../kubernetes/client/lists.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { groupOf } from '../../model/anchor.ts';
-import { referenceOf, type KubeObject, type ObjectReference } from '../../model/kubernetes.ts';
+import { itemsOf, referenceOf, textOf, type KubeObject, type ObjectReference } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { describeUnreadyPod, isPodReady } from '../browse/pod-rows.ts';
 
@@ -20,6 +20,8 @@ export interface PodSummary {
 	/** Whether its log ends with a crash. */
 	readonly hasCrashed: boolean;
 	readonly createdAt: string;
+	/** The one that fails, or else the one that kubectl would show. */
+	readonly container: string;
 }
 
 /** The pods of a node, of an owner, of a namespace, or all. Those that crashed are first, then other failing ones. */
@@ -72,6 +74,11 @@ function summarize(pod: KubeObject, now: number): PodSummary {
 		pod: referenceOf(pod),
 		workload: workloadOf(pod),
 		reason: works ? undefined : describeUnreadyPod(pod, { facts: {} }),
+		container:
+			container?.name ??
+			pod.metadata.annotations?.['kubectl.kubernetes.io/default-container'] ??
+			textOf(itemsOf(pod, 'spec', 'containers')[0], 'name') ??
+			'',
 		hasCrashed: crashed,
 		createdAt: pod.metadata.creationTimestamp ?? '',
 	};

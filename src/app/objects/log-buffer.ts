@@ -22,12 +22,12 @@ export class LogBuffer {
 	#status = '';
 
 	add(line: string): void {
-		this.#append(this.#format(line));
+		this.addFormatted(this.#format(line));
 	}
 
 	/** Adds a line of Quorum's own, which stays in its place. */
 	addNote(text: string): void {
-		this.#append(formatNote(text));
+		this.addFormatted(formatNote(text));
 	}
 
 	addGap(): void {
@@ -44,7 +44,8 @@ export class LogBuffer {
 		return [...head, ...this.#lines, this.#status].join('\n');
 	}
 
-	#append(line: string): void {
+	/** The line must have passed `createLineFormatter`. */
+	addFormatted(line: string): void {
 		this.#lines.push(line);
 		this.#characters += line.length;
 		if (this.#exceeds(1)) {

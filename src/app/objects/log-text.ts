@@ -15,7 +15,10 @@ export function createLineFormatter(): (line: string) => string {
 	const clean = lineCleaner();
 	return line => {
 		const text = withoutTerminalCodes(line);
-		return withoutMiddle(clean(formatRecord(text) ?? text), maxLength).replace(/(?!\t)[\p{Cc}\u2028\u2029]/gu, ' ');
+		return withoutMiddle(clean(formatRecord(text) ?? withOneTime(text)), maxLength).replace(
+			/(?!\t)[\p{Cc}\u2028\u2029]/gu,
+			' ',
+		);
 	};
 }
 
@@ -32,4 +35,12 @@ function formatRecord(line: string): string | undefined {
 	const message = withoutTerminalCodes(String(JSON.parse(quoted)).replace(/[\t\r\n]+/g, ' '));
 	const fields = [rest, origin.slice(0, -1)].filter(part => part !== '').join(',');
 	return [time, level, message, ...(fields === '' ? [] : [`{${fields}}`])].join('\t');
+}
+
+/** Drops the time that a container runtime has put before a line with a time of its own. */
+function withOneTime(line: string): string {
+	return line.replace(
+		/^\d{4}-\d\d-\d\dT\S{8,30} (?:std(?:out|err) [FP] )?(?=[IWEF]\d{4} \d\d:|\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:)/,
+		'',
+	);
 }

@@ -1,11 +1,11 @@
 import { t } from '../../base/localize.ts';
-import { byHandTitle, stepText } from '../../engine/action-text.ts';
+import { stepText } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ActionStep } from '../../model/action.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { ShownStep } from './cards.ts';
 import { formatClock } from './course-words.ts';
-import { html, prose, type Html } from './html.ts';
+import { html, keepFlagsWhole, prose, type Html } from './html.ts';
 import type { PageAction, PageLinks } from './links.ts';
 
 export interface CardAction extends PageAction {
@@ -54,11 +54,11 @@ function openStep(step: ActionStep, links: PageLinks, buttons: readonly CardActi
 	const commands = shownCommands(step).map(
 		command =>
 			html`<div class="copyable">
-				<pre class="command">${command}</pre>
+				<pre class="command">${keepFlagsWhole(command)}</pre>
 				${copy}
 			</div>`,
 	);
-	const byHand = step.byHand && folded(byHandTitle(), stepList(step.byHand, links));
+	const byHand = step.byHand && folded(t('Steps without the plan'), stepList(step.byHand, links));
 	const hasButton = commands.length > 0 && buttons.some(({ does }) => does === step);
 	const shown = hasButton ? folded(t('Command line'), html`${commands}${byHand}`) : html`${commands}${byHand}`;
 	return html`${prose(stepText(step), copy)}${shown}`;

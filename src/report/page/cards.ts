@@ -67,7 +67,9 @@ export function listSteps(steps: readonly ActionStep[], trouble?: Pick<Trouble, 
 			!isListed &&
 			step.kind !== 'wait' &&
 			// While one member after the other is changed, the judgment asks the same of fewer and fewer.
-			!done.slice(0, index).some(other => includesStep(other.step, step)),
+			!done.slice(0, index).some(other => includesStep(other.step, step)) &&
+			// After a promotion, it asks the same of one more.
+			!done.some(other => includesStep(other.step, step) && !isSameStep(other.step, step)),
 	);
 	const newest = steps.map((step, index): ShownStep => {
 		const ticked = done.find(each => each.tickedIndex === index && isSameStep(each.step, step));

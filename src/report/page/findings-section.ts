@@ -27,10 +27,11 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 		'cause' in card.about ? causeCard(card, card.about, number, page) : groupCard(card, card.about, number, page);
 	return html`${urgent.length === 0 ? undefined : html`<h2>${t('Fix these, in this order')}</h2>`}
 	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${leadsSection(report, links)}
-	${anomaliesSection(report, links)} ${resolvedCards(course)}
+	${anomaliesSection(report, links)}
+	${links.investigate && (report.leads ?? report.anomalies) && actions([links.investigate])} ${resolvedCards(course)}
 	${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
 	${improvements.map(card => render(card, ''))}
-	${cards.length === 0 && !report.anomalies ? html`<p>${nothingFound(report)}</p>` : undefined} ${unknownList(report)}`;
+	${cards.length === 0 && !report.anomalies ? html`<p>${nothingFound(report)}</p>` : undefined} `;
 }
 
 interface CardPage {
@@ -116,7 +117,7 @@ function heading(
 	return html`<header>
 		<h3>${title}</h3>
 		${urgency && html`<span class="urgency">${urgency}</span>`} ${since && html`<span class="since">${since}</span>`}
-		${certainty && html`<span class="dim">${certainty}</span>`} ${where && html`<p>${where}</p>`}
+		${certainty && html`<span class="dim">(${certainty})</span>`} ${where && html`<p>${where}</p>`}
 	</header>`;
 }
 
@@ -131,11 +132,18 @@ ${change.removed.map(line => html`<del>${line}</del>`)}${change.added.map(line =
 
 /** The recommended action is a button, and the others are links. */
 export function actions(all: readonly PageAction[] = []): Html | undefined {
+	const toLink = ({ label, href, isMain }: PageAction): Html =>
+		html`<a class="${isMain ? 'main' : ''}" href="${href}">${label}</a> `;
+	const folded = all.filter(({ isFolded }) => isFolded).map(toLink);
+	const menu = html`<details class="menu">
+		<summary>${t('More')}</summary>
+		${folded}
+	</details>`;
 	return all.length === 0
 		? undefined
-		: html`<p class="actions">
-				${all.map(({ label, href, isMain }) => html`<a class="${isMain ? 'main' : ''}" href="${href}">${label}</a> `)}
-			</p>`;
+		: html`<div class="actions">
+				${all.filter(({ isFolded }) => !isFolded).map(toLink)}${folded.length > 0 ? menu : undefined}
+			</div>`;
 }
 
 /** The line in a file, or else the live object. */
@@ -155,23 +163,4 @@ function place(about: Finding | ExplainedCause, { fileAt, placeOf }: PageLinks):
 
 function checkName(id: string, { check }: PageLinks): Html {
 	return check ? html`<a class="check" href="${check(id)}">${id}</a>` : html`<code class="check">${id}</code>`;
-}
-
-/** Checks that could not run, one entry for each reason. */
-function unknownList({ verdicts }: Report): Html | undefined {
-	const unknown = verdicts.flatMap(({ check, verdict }) =>
-		verdict.kind === 'unknown' ? [{ check, reason: verdict.reason }] : [],
-	);
-	return unknown.length === 0
-		? undefined
-		: html`<details id="unknown-checks" class="card unknown">
-				<summary>${t('Checks that could not run: {0}', unknown.length)}</summary>
-				<dl>
-					${[...Map.groupBy(unknown, ({ reason }) => reason)].map(
-						([reason, each]) =>
-							html`<dt>${reason}</dt>
-								<dd>${each.map(({ check }) => check).join(', ')}</dd>`,
-					)}
-				</dl>
-			</details>`;
 }

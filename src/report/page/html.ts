@@ -40,3 +40,8 @@ export function prose(text: string, after?: Html): Html {
 function codeOf(markup: string): string {
 	return `<code${markup.length > 32 ? ' class="long"' : ''}>${markup}</code>`;
 }
+
+/** A browser would break a line after the dashes of a flag. */
+export function keepFlagsWhole(command: string): Html {
+	return { html: escaped(command).replace(/(?<=\s)--?[a-z][\w-]{0,30}/g, '<span class="flag">$&</span>') };
+}

@@ -14,23 +14,17 @@ export function leadsSection({ leads }: Report, links: PageLinks): Html | undefi
 }
 
 export function anomaliesSection({ anomalies }: Report, links: PageLinks): Html | undefined {
-	return (
-		anomalies &&
-		html`<details id="anomalies" class="card lead">
-			<summary>${anomaliesTitle()} (${String(anomalies.total)})</summary>
-			${anomalies.items.map(item => html`<p>${item.text} ${place(item, links)}</p>`)}
-		</details>`
-	);
+	return anomalies && leadCard(anomalies, links, 'anomalies', anomaliesTitle());
 }
 
-function leadCard(lead: Lead, links: PageLinks): Html {
+function leadCard(lead: Lead, links: PageLinks, id = `lead-${lead.kind}`, title = leadTitle(lead)): Html {
 	const items = lead.items.map(item => html`<p>${item.text} ${place(item, links)} ${diffLink(item, links)}</p>`);
-	const more = html`<details id="lead-${lead.kind}-more">
+	const more = html`<details id="${id}-more">
 		<summary>${t('{0} more', lead.total - maxLeadItems)}</summary>
 		${items.slice(maxLeadItems)}
 	</details>`;
-	return html`<section id="lead-${lead.kind}" class="card lead">
-		<h3>${leadTitle(lead)}</h3>
+	return html`<section id="${id}" class="card lead">
+		<h3>${title}</h3>
 		${items.slice(0, maxLeadItems)} ${items.length > maxLeadItems ? more : undefined}
 	</section>`;
 }

@@ -17,6 +17,8 @@ export interface PageLinks {
 	compareWith?(takenAt: number): string;
 	/** The page has the script that its copy buttons need. */
 	readonly canCopy?: boolean;
+	/** For what no cause explains. */
+	readonly investigate?: PageAction;
 	readonly actions?: readonly PageAction[];
 }
 
@@ -24,6 +26,8 @@ export interface PageAction {
 	readonly label: string;
 	/** The recommended action. */
 	readonly isMain?: boolean;
+	/** Seldom needed, and so in a menu. */
+	readonly isFolded?: boolean;
 	readonly href: string;
 }
 

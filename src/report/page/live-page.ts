@@ -70,6 +70,6 @@ function statePart({ report, facts, controlPlane }: ReportedRun, links: PageLink
 		(hasCharts
 			? earlierRuns(diagnosis.report, diagnosis.earlier, links)
 			: historySection(keptRunOf(diagnosis.report, facts), diagnosis.earlier, links));
-	return html`${membersSection(report, facts, live.members)}${controlPlane && controlPlaneSection(controlPlane)}
+	return html`${membersSection(report, facts, live.members)}${controlPlane && controlPlaneSection(controlPlane, report)}
 	${hasCharts ? chartsSection(trends, live.formatTime) : latencySection(facts)}${live.access}${history}`;
 }

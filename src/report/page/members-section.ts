@@ -10,7 +10,7 @@ import type { MemberSummary } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
 import { gradeFinding } from '../grade.ts';
 import type { Lapse } from '../live-member.ts';
-import { memberLabel, shortMemberLabel } from '../member-label.ts';
+import { isAboutMember, memberLabel, shortMemberLabel } from '../member-label.ts';
 import { quotaPercent } from '../report-words.ts';
 import { bar } from './bar.ts';
 import { chartTable } from './chart-table.ts';
@@ -55,7 +55,7 @@ function diagramMember(
 			({ labels }) => labels['To'] === summary.id,
 		);
 	const median = histogram && quantileOf(histogram, 0.5)?.estimate;
-	const own = findings.filter(({ subject }) => subject.kind === 'member' && subject.id === summary.id);
+	const own = findings.filter(finding => isAboutMember(finding, summary));
 	const severity = severities.find(each => own.some(finding => finding.severity === each));
 	const isFull = own.some(({ check }) => check === 'etcd/quota-near-limit' || check === 'etcd/alarm-nospace');
 	const percent = quotaPercent(summary);
@@ -75,14 +75,13 @@ function databaseSection(members: readonly ShownMember[], { statuses = [] }: Par
 	if (known.length === 0) {
 		return undefined;
 	}
-	const max = Math.max(...known.map(({ dbSizeBytes = 0, quotaBytes = 0 }) => Math.max(dbSizeBytes, quotaBytes)));
 	const applied = new Map(answersOf(statuses).map(({ endpoint, answer }) => [endpoint, answer.raftAppliedIndex]));
 	const ofLeader = applied.get(members.find(({ role }) => role === 'leader')?.endpoint ?? '');
 	const lag = { title: t('Raft log entries that the member has not applied yet'), text: t('Behind') };
 	return chartTable(
 		t('Database size'),
 		[t('Member'), t('Size'), t('Reclaimable'), lag],
-		known.map(member => databaseRow(member, members, max, behind(ofLeader, applied.get(member.endpoint)))),
+		known.map(member => databaseRow(member, members, behind(ofLeader, applied.get(member.endpoint)))),
 	);
 }
 
@@ -91,7 +90,7 @@ function behind(ofLeader: number | undefined, own: number | undefined): string {
 	return ofLeader === undefined || own === undefined ? '–' : String(Math.max(0, ofLeader - own));
 }
 
-function databaseRow(member: ShownMember, members: readonly MemberSummary[], max: number, entriesBehind: string): Html {
+function databaseRow(member: ShownMember, members: readonly MemberSummary[], entriesBehind: string): Html {
 	const { dbSizeBytes = 0, dbSizeInUseBytes = dbSizeBytes, quotaBytes } = member;
 	const free = dbSizeBytes - dbSizeInUseBytes;
 	const percent = quotaPercent(member);
@@ -107,14 +106,18 @@ function databaseRow(member: ShownMember, members: readonly MemberSummary[], max
 	return html`<tr>
 		${name}
 		<td class="chart">
-			${bar(
-				[
-					['used', dbSizeInUseBytes],
-					['free', free],
-				],
-				quotaBytes ? Math.max(dbSizeBytes, quotaBytes) : max,
-				quotaBytes,
-			)}
+			${
+				!quotaBytes
+					? undefined
+					: bar(
+							[
+								['used', dbSizeInUseBytes],
+								['free', free],
+							],
+							Math.max(dbSizeBytes, quotaBytes),
+							quotaBytes,
+						)
+			}
 		</td>
 		<td>
 			${percent === undefined ? formatBytes(dbSizeBytes) : t('{0} % of {1}', percent, formatBytes(quotaBytes ?? 0))}

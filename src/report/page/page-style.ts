@@ -19,6 +19,8 @@ summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; pa
 .visually-hidden { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 
 .top { display: grid; grid-template-columns: auto 1fr; gap: 0 12px; border-bottom: 1px solid var(--line); padding-bottom: 12px; margin-bottom: 16px; } .top .actions { grid-column: 2; }
+.flag { white-space: nowrap; } .gaps { grid-column: 1 / -1; order: 2; } .gaps summary, .menu summary { color: var(--dim); } .menu a { display: block; }
+@media (min-height: 480px) and (min-width: 500px) { [data-key] > .top { position: sticky; top: 0; z-index: 2; max-height: 40vh; overflow-y: auto; margin-top: -8px; padding-top: 8px; background: var(--bg); } :root { scroll-padding-top: var(--header-height, 0); } }
 .state { width: 30px; height: 30px; border: 2px solid; border-radius: 50%; text-align: center; line-height: 26px; font-weight: 700; }
 .old { --good: var(--dim); }
 .healthy .state { color: var(--good); } .error .state { color: var(--error); } .warning .state { color: var(--warning); } .unknown .state { color: var(--dim); }

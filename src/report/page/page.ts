@@ -8,6 +8,7 @@ import { controlPlaneSection, controlPlaneStyle } from './control-plane-section.
 import { courseStyle } from './course-section.ts';
 import { actions, findingsSection } from './findings-section.ts';
 import { keptRunOf } from '../kept-run.ts';
+import { gapsLine, listHeadNotes } from './gaps-line.ts';
 import { historySection } from './history-section.ts';
 import { html, type Html } from './html.ts';
 import { latencySection } from './latency-section.ts';
@@ -61,9 +62,9 @@ function bodyOf(run: ReportedRun, links: PageLinks): Html {
 	const { report, facts, controlPlane, earlier } = run;
 	const { level, sentence } = healthOf(report);
 	const health = { level: decideAlertLevel(report, level), sentence };
-	const state = html`${membersSection(report, facts)}${controlPlane && controlPlaneSection(controlPlane)}
+	const state = html`${membersSection(report, facts)}${controlPlane && controlPlaneSection(controlPlane, report)}
 	${latencySection(facts)}${historySection(keptRunOf(report, facts), earlier, links)}`;
-	return html`${headerOf(health, [nameOf(run), countChecks(report)], report.notes, links)}
+	return html`${headerOf(health, [nameOf(run), countChecks(report)], listHeadNotes(report), links)}
 	${mainOf(report, findingsSection(report, explain(report), links), state)}`;
 }
 
@@ -97,5 +98,6 @@ export function mainOf(report: Report | undefined, findings: Html, state: Html):
 	return html`<main class="${layout}">
 		<div>${findings}${report && savedSections(report)}</div>
 		<aside>${state}</aside>
+		${report && gapsLine(report)}
 	</main>`;
 }

@@ -6,6 +6,7 @@ import { headlineOf } from '../headline.ts';
 import type { Health } from '../health.ts';
 import { nothingFound } from '../nothing-found.ts';
 import { findingsSection } from './findings-section.ts';
+import { gapsLine, listHeadNotes } from './gaps-line.ts';
 import { html } from './html.ts';
 import type { PageLinks } from './links.ts';
 import { membersSection } from './members-section.ts';
@@ -30,10 +31,12 @@ export function briefVerdictOfText(report: Report): string {
 export function textPageOf(report: Report, name: string, links: PageLinks): string {
 	const title = t('Explanation of {0}', name);
 	const findings = findingsOf(report).length > 0 ? findingsSection(report, explain(report), links) : undefined;
-	const header = headerOf(verdictOfText(report), [title], report.notes, links);
+	const header = headerOf(verdictOfText(report), [title], findings ? listHeadNotes(report) : report.notes, links);
 	return documentOf(
 		title,
 		html`${header}
-			<main class="text">${findings}${savedSections(report)}${membersSection(report, {})}</main>`,
+			<main class="text">
+				${findings}${savedSections(report)}${membersSection(report, {})}${findings && gapsLine(report)}
+			</main>`,
 	);
 }

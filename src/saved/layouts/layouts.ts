@@ -88,7 +88,7 @@ const troubleshoot: Layout = {
 	unwanted: 'cluster-resources/image-pull-secrets/**',
 	rows: [
 		['log', `cluster-resources/${ofTroubleshoot[1]}`],
-		['skip', 'cluster-resources/(?:*/)?*-errors.json'],
+		['skip', 'cluster-resources/(?:*/)?*-errors.json|cluster-resources/auth-cani-list/*'],
 		['list', 'cluster-resources/{resource}.json'],
 		['list', 'cluster-resources/{resource}/{namespace}.json'],
 		['objects', 'cluster-resources/custom-resources/{resource}.{group}(?:/{namespace})?.yaml'],

@@ -61,7 +61,7 @@ export class BackupNode implements ClusterRow {
 			...backup.notes.map((note, index) => noteNode(`${key}/note/${index}`, note, 'warning')),
 			new DeletionsNode(this.#app, this.#cluster),
 			...this.sections.list({ seen, place, cluster: this.#cluster, etcd: makeEtcdPodSection(seen), row: this }),
-			...checksRows(state),
+			...checksRows(this.#app, state),
 		];
 	}
 

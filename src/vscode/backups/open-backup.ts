@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path';
 import { commands, Uri, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
+import { showClusterPage } from '../page/cluster-page.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
 import { withProgress } from '../ui/progress.ts';
 
@@ -18,6 +19,7 @@ export async function openBackup(app: App, file?: unknown): Promise<string | und
 	);
 	if (opened) {
 		await commands.executeCommand('quorum.clusters.focus');
+		await showClusterPage(app, opened.key, true);
 	}
 	return opened?.key;
 }

@@ -14,6 +14,7 @@ import { listHostNames } from '../objects/host-logs.ts';
 import { keepWhileOpen } from '../objects/open-documents.ts';
 import { readWithProgress } from '../objects/read-cluster.ts';
 import { formatQuery, nameTarget, type Target } from '../objects/target.ts';
+import { wrapLines } from '../objects/wrap-lines.ts';
 
 /** The log of a pod, a node or a member. */
 export async function showBundleLog(
@@ -111,6 +112,7 @@ async function show(app: App, bundle: BundleCluster, log: SavedLog, uri: Uri): P
 		const document = await workspace.openTextDocument(uri);
 		const end = document.lineCount - 1;
 		await window.showTextDocument(document, { preview: false, selection: new Range(end, 0, end, 0) });
+		await wrapLines(document);
 	});
 	return uri;
 }

@@ -67,7 +67,7 @@ export class BundleNode implements ClusterRow {
 				row: this,
 			}),
 			...(logs ? [new RowNode(place, `${key}/section`, logs, {})] : []),
-			...checksRows(state),
+			...checksRows(this.#app, state),
 		];
 	}
 

@@ -1,12 +1,12 @@
 import { t } from '../../base/localize.ts';
-import { findingsOf } from '../../engine/report.ts';
+import { listGrades } from '../../report/grade.ts';
 import type { HealthLevel } from '../../report/health.ts';
 import { countsInWords } from '../ui/words-of.ts';
 import type { ClusterState } from './cluster.ts';
 
 /** "3/3 healthy, 2 warnings", with the age of old state. Info findings are not counted. */
 export function stateInWords({ health, run, formerId }: ClusterState, asOf: (ms: number) => string): string {
-	const findings = run && health.level !== 'error' ? findingsOf(run.report) : [];
+	const findings = run && health.level !== 'error' ? listGrades(run.report) : [];
 	const parts = [
 		formerId === undefined ? '' : t('another cluster than before'),
 		health.short,
@@ -23,7 +23,7 @@ const worstFirst: readonly HealthLevel[] = ['error', 'warning', 'unknown', 'heal
 export function byUrgency(one: ClusterState, other: ClusterState): number {
 	const isFile = ({ shown }: ClusterState) => ['recording', 'import', 'bundle'].includes(shown?.source.kind ?? '');
 	const errors = ({ run }: ClusterState) =>
-		(run ? findingsOf(run.report) : []).filter(({ severity }) => severity === 'error').length;
+		(run ? listGrades(run.report) : []).filter(({ severity }) => severity === 'error').length;
 	return (
 		Number(isFile(one)) - Number(isFile(other)) ||
 		Number(other.health.isLive) - Number(one.health.isLive) ||

@@ -8,7 +8,7 @@ import { openManifests, parseManifests, type Manifests } from '../files/manifest
 import type { SessionRun, Source } from '../session.ts';
 import { withProgress, type Progress } from '../ui/progress.ts';
 import { diagnoseInEditor } from './diagnose-in-editor.ts';
-import { showEarly, showResult } from './show-result.ts';
+import { notePage, showEarly, showResult } from './show-result.ts';
 
 /** A diagnosis of something that has a row in the sidebar. */
 export interface Diagnosis {
@@ -28,6 +28,7 @@ export interface Diagnosis {
 export function runDiagnosis(app: App, diagnosis: Diagnosis): Promise<SessionRun | undefined> {
 	const { row, title = t('Diagnosing {0}', row.name) } = diagnosis;
 	return app.session.run(row.key, async () => {
+		notePage(row.key);
 		const run = await withProgress(title, progress => diagnoseAndPlace(app, diagnosis, progress));
 		if (!run) {
 			app.log.info(`${row.name}: cancelled`);

@@ -2,17 +2,25 @@ import { commands, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { showReportOf } from '../documents/show.ts';
+import { isPageVisible, showClusterPage } from '../page/cluster-page.ts';
 import type { SessionRun } from '../session.ts';
 import { opensPage } from '../settings.ts';
 import { focusFindings } from '../tree/views.ts';
 import { isUnreached, summaryInWords } from '../ui/words-of.ts';
 import { offersNodes } from '../nodes/unresponsive.ts';
 
+/** Clusters whose page was in front during their present diagnosis. It must not cover what the user has opened from it since. */
+const seen = new Set<string>();
+
+/** Call it when a diagnosis begins. */
+export function notePage(key: string): void {
+	seen[isPageVisible(key) ? 'add' : 'delete'](key);
+}
+
 /** Shows a finished diagnosis once: on the page of its cluster, or else in a notification. */
 export async function showResult(app: App, run: SessionRun): Promise<void> {
 	app.log.info(`${run.source.name}: ${summaryInWords(run.report)}`);
-	const { isPageVisible, showClusterPage } = await import('../page/cluster-page.ts');
-	if (opensPage()) {
+	if (!seen.delete(run.source.key) && opensPage()) {
 		await showClusterPage(app, run, true);
 	} else if (!isPageVisible(run.source.key)) {
 		// Not awaited, because the notification stays open until the user closes it.
@@ -23,8 +31,9 @@ export async function showResult(app: App, run: SessionRun): Promise<void> {
 /** Shows the proved causes of a diagnosis that goes on. */
 export async function showEarly(app: App, run: SessionRun): Promise<void> {
 	app.session.setEarly(run);
-	if (opensPage() && app.session.early(run.source.key)) {
-		await (await import('../page/cluster-page.ts')).showClusterPage(app, run, true);
+	if (opensPage() && app.session.early(run.source.key) && !seen.has(run.source.key)) {
+		seen.add(run.source.key);
+		await showClusterPage(app, run, true);
 	}
 }
 

@@ -7,18 +7,19 @@ import { findFinding } from '../findings/find-finding.ts';
 import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
 /**
- * Makes the changes that fix a finding, and returns the changed files. Several files, or one whose saving restarts a pod, go
- * through VS Code's preview: otherwise Auto Save would write them at once, and in a live manifest folder restart all members.
+ * Makes the changes that fix a finding, and returns the changed files; with `only`, just in that one. Several files go through
+ * VS Code's preview: otherwise Auto Save would write them at once, and in a live manifest folder restart all members.
  */
-export async function changeFiles(app: App, from?: unknown, key?: unknown): Promise<readonly string[]> {
+export async function changeFiles(app: App, from?: unknown, key?: unknown, only?: unknown): Promise<readonly string[]> {
 	const { run, finding, files } = await findFinding(app, from, key);
 	const [{ proposedChanges }, { parseFiles }, { ownSetOf }] = await Promise.all([
 		import('../../config/lint/proposed-changes.ts'),
 		import('../../config/parse/index.ts'),
 		import('./own-files.ts'),
 	]);
+	const isWanted = ({ path }: { readonly path: string }): boolean => typeof only !== 'string' || path === only;
 	const documents = new Map<string, TextDocument>();
-	for (const { path } of proposedChanges(finding, ownSetOf(run, parseFiles(files)))) {
+	for (const { path } of proposedChanges(finding, ownSetOf(run, parseFiles(files))).filter(isWanted)) {
 		const document = await workspace.openTextDocument(Uri.parse(files.find(file => file.path === path)?.uri ?? ''));
 		const reason = await whyUnsafeToSave(document);
 		if (reason !== undefined) {
@@ -29,12 +30,12 @@ export async function changeFiles(app: App, from?: unknown, key?: unknown): Prom
 	// Offsets must be those of the editor, which can use another encoding.
 	const texts = files.map(({ path, text }) => ({ path, text: documents.get(path)?.getText() ?? text }));
 	const set = ownSetOf(run, parseFiles(texts));
-	const changes = proposedChanges(finding, set);
+	const changes = proposedChanges(finding, set).filter(isWanted);
 	const restartsPod = set.files.some(file => {
 		const uri = documents.get(file.source.path)?.uri;
 		return uri && isLiveManifest(uri.path, file);
 	});
-	const preview = restartsPod || changes.length > 1 ? { needsConfirmation: true, label: finding.title } : undefined;
+	const preview = changes.length > 1 ? { needsConfirmation: true, label: finding.title } : undefined;
 	const edit = new WorkspaceEdit();
 	for (const { path, edits } of changes) {
 		const document = documents.get(path);
@@ -47,7 +48,10 @@ export async function changeFiles(app: App, from?: unknown, key?: unknown): Prom
 	if (edit.size === 0) {
 		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
 	}
-	if (restartsPod) {
+	if (restartsPod && !preview && !(await confirmRestart([...documents.values()]))) {
+		return [];
+	}
+	if (restartsPod && preview) {
 		// The preview shows no label unless the user groups it by type.
 		void window.showWarningMessage(
 			t(
@@ -79,4 +83,20 @@ export async function changeFiles(app: App, from?: unknown, key?: unknown): Prom
 		);
 	}
 	return changed;
+}
+
+/** Throws if the file changes while the question is open, because the edit would then miss its place. */
+async function confirmRestart(documents: readonly TextDocument[]): Promise<boolean> {
+	const versions = documents.map(({ version }) => version);
+	const change = t('Change File');
+	const detail = t('Auto Save saves at once. Make sure that all other members are healthy first.');
+	const answer = await window.showWarningMessage(
+		t('If a kubelet watches this manifest, saving it restarts its pod.'),
+		{ modal: true, detail },
+		change,
+	);
+	if (documents.some(({ version }, index) => version !== versions[index])) {
+		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
+	}
+	return answer === change;
 }

@@ -12,13 +12,14 @@ export function listCardActions(run: SessionRun, about: Parameters<typeof action
 	return actionsOf(run, about).map(toCardAction);
 }
 
-/** The plan that does the next step of the first card, while the state is live. */
+/** The plan or the change of files that does the next step of the first card, while the state is live. */
 export function findNextRepair({ run, health, course }: ClusterState): CardAction | undefined {
 	const task = run && health.isLive ? findFirstTask(explain(run.report), course) : undefined;
-	const repair = run && task && actionsOf(run, task).find(({ command }) => command === pageCommands.fix);
+	const repair = run && task && actionsOf(run, task).find(({ isMain }) => isMain);
 	return repair && toCardAction(repair);
 }
 
 function toCardAction({ title, command, args, isMain, does }: FindingAction): CardAction {
-	return { label: title, href: commandLink(command, ...args), isMain: isMain === true, does };
+	const isFolded = command === pageCommands.ignore || command === pageCommands.copy;
+	return { isFolded, label: title, href: commandLink(command, ...args), isMain: isMain === true, does };
 }

@@ -1,3 +1,4 @@
+import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import type { ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
@@ -29,8 +30,16 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 		...logActions(run, findings),
 		...(needsNodes(run, findings) ? [{ title: t('Check the Nodes…'), command: 'quorum.checkNodes', args: [key] }] : []),
 		...(isCause ? recoverActions(run, about) : ignoreActions(run, about)),
+		...(isUnproved(run, about)
+			? [{ title: t('Investigate in Chat'), command: 'quorum.investigate', args: [key] }]
+			: []),
 		...(first ? textActions(key, [first]) : []),
 	];
+}
+
+function isUnproved({ report }: SessionRun, about: Finding | ExplainedCause): boolean {
+	const certainty = ('cause' in about ? about : causeOfFinding(report, about))?.certainty;
+	return certainty === 'likely' || certainty === 'open';
 }
 
 /** A plan for the cluster comes before a change of files. */
@@ -39,7 +48,14 @@ function fixActions(run: SessionRun, about: Finding | ExplainedCause): FindingAc
 	const plan = isCause ? repairOfCause(run.source, about) : repairOfFinding(run, about);
 	const changed = isCause ? mainChangeOf(about) : about;
 	const actions: FindingAction[] = plan
-		? [{ title: repairLabel(plan.repair), command: 'quorum.fixFinding', args: plan.args, does: plan.does }]
+		? [
+				{
+					title: repairLabel(plan.repair, plan.args[3]),
+					command: 'quorum.fixFinding',
+					args: plan.args,
+					does: plan.does,
+				},
+			]
 		: [];
 	if (changed?.change) {
 		const count = changed.change.files.length;

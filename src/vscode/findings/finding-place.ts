@@ -6,8 +6,8 @@ import { commandLink } from '../page/command-link.ts';
 import type { SessionRun } from '../session.ts';
 
 /** Identifies a cause among the keys of findings. */
-export function causeKey({ cause, because }: ExplainedCause): string {
-	return `${cause} ${because}`;
+export function causeKey({ cause, findings }: ExplainedCause): string {
+	return [cause, ...findings.slice(0, 1).map(findingKey)].join(' ');
 }
 
 /** A cause is shown at its own setting, or else at its first finding. */

@@ -1,16 +1,20 @@
-import { DiagnosticRelatedInformation, type Diagnostic, type Uri, type Location } from 'vscode';
+import { DiagnosticRelatedInformation, workspace, type Diagnostic, type Uri, type Location } from 'vscode';
 import { finish } from '../../base/node/yielding.ts';
 import { t } from '../../base/localize.ts';
 import { withoutCodeMarks } from '../../config/editor/marker-text.ts';
 import { stepText } from '../../engine/action-text.ts';
+import type { ExplainedCause } from '../../engine/explain.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import { findingsOf } from '../../engine/report.ts';
-import { severities, type Finding } from '../../model/finding.ts';
+import { severities, type Finding, type Severity } from '../../model/finding.ts';
+import { idsOf } from '../../model/former-check-ids.ts';
+import { gradeFinding } from '../../report/grade.ts';
 import { statusDocumentOf } from '../documents/status-document.ts';
 import { finderOf, statusLocation } from './finding-location.ts';
 import { createMarker } from '../language/marker.ts';
 import type { SessionRun } from '../session.ts';
+import { findingFor } from './finding-place.ts';
 
 export interface Marker {
 	readonly uri: Uri;
@@ -56,7 +60,12 @@ export async function markersOf(
 			return [];
 		}
 		const { finding, place } = first;
-		const diagnostic = createMarker(place.range, liveMessageOf(run, finding), finding.severity, finding.check);
+		const diagnostic = createMarker(
+			place.range,
+			liveMessageOf(run, finding),
+			decideSeverity(run, finding),
+			finding.check,
+		);
 		diagnostic.relatedInformation = [
 			...others.map(other => new DiagnosticRelatedInformation(other.place, withoutCodeMarks(other.finding.message))),
 			...linkToMember(run, finding),
@@ -66,6 +75,14 @@ export async function markersOf(
 	});
 }
 
+/** On the scale of the cards, unless the user has chosen the severity of the check. */
+function decideSeverity({ report }: SessionRun, finding: Finding): Severity {
+	const chosen = Object(workspace.getConfiguration('quorum').get('severity'));
+	return idsOf(finding.check).some(id => chosen[id] === finding.severity)
+		? finding.severity
+		: gradeFinding(report, finding);
+}
+
 /** In steps, because each object is parsed to find its line. */
 function* placeFindings(run: SessionRun): Generator<void, { finding: Finding; place: Location }[]> {
 	const find = finderOf(run);
@@ -73,10 +90,17 @@ function* placeFindings(run: SessionRun): Generator<void, { finding: Finding; pl
 	for (const finding of findingsOf(run.report).toSorted(
 		(a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
 	)) {
-		placed.push({ finding, place: find(finding) });
+		const cause = findGatheringCause(run, finding);
+		placed.push({ finding, place: find((cause && findingFor(cause)) ?? finding) });
 		yield;
 	}
 	return placed;
+}
+
+/** In the objects of a cluster, a cause with a flag has one marker on that flag, and none for each symptom. */
+function findGatheringCause({ report }: SessionRun, finding: Finding): ExplainedCause | undefined {
+	const cause = report.kubernetes && !finding.location ? causeOfFinding(report, finding) : undefined;
+	return cause?.anchor?.kind === 'flag' && !cause.location ? cause : undefined;
 }
 
 function linkToMember(run: SessionRun, { subject }: Finding): DiagnosticRelatedInformation[] {
@@ -90,11 +114,12 @@ function linkToMember(run: SessionRun, { subject }: Finding): DiagnosticRelatedI
 	];
 }
 
-function liveMessageOf({ source, report }: SessionRun, finding: Finding): string {
+function liveMessageOf(run: SessionRun, finding: Finding): string {
+	const { source, report } = run;
 	const [first, ...more] = causeOfFinding(report, finding)?.steps ?? [];
 	const advice = first ? [stepText(first), ...shownCommands(first)] : [finding.remedy];
 	if (more.length > 0) {
 		advice.push(t('The cluster page shows the next steps.'));
 	}
-	return `${t('{0}: {1}', source.name, finding.message)}\n${advice.join('\n')}`;
+	return `${t('{0}: {1}', source.name, findGatheringCause(run, finding)?.because ?? finding.message)}\n${advice.join('\n')}`;
 }

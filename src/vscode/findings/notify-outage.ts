@@ -2,6 +2,7 @@ import { window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { isPageVisible, showClusterPage } from '../page/cluster-page.ts';
+import { clockTime } from '../ui/time.ts';
 
 const handled = new WeakSet<object>();
 
@@ -17,7 +18,10 @@ export async function notifyOutage(app: App, key: string): Promise<void> {
 		return;
 	}
 	// A notification turns `[text](command:…)` into a link, and a cluster can report any name.
-	const message = t('{0}: {1}', shown.source.name, notice.text).replaceAll('](', '] (');
+	const message = t('{0}: {1} (seen at {2})', shown.source.name, notice.text, clockTime(course.seenAt)).replaceAll(
+		'](',
+		'] (',
+	);
 	const show = t('Open Cluster Page');
 	if ((await window.showErrorMessage(message, show)) === show) {
 		await showClusterPage(app, key);

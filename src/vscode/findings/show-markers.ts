@@ -1,5 +1,6 @@
 import { Uri, type Diagnostic, type DiagnosticCollection } from 'vscode';
 import type { SessionRun } from '../session.ts';
+import { counterPauseMs, withoutCounters } from '../ui/counters.ts';
 import { markersOf, passOnFindings } from './live-markers.ts';
 
 /**
@@ -22,12 +23,22 @@ export async function showMarkers(
 		const uri = Uri.parse(file);
 		const shown = collection.get(uri) ?? [];
 		const wanted = inFile.map(({ diagnostic }) => diagnostic);
-		if (describeLook(shown) === describeLook(wanted)) {
+		if (canStay(shown, wanted)) {
 			passOnFindings(wanted, shown);
 		} else {
+			wanted.forEach(marker => setAt.set(marker, Date.now()));
 			collection.set(uri, wanted);
 		}
 	}
+}
+
+const setAt = new WeakMap<Diagnostic, number>();
+
+function canStay(shown: readonly Diagnostic[], wanted: readonly Diagnostic[]): boolean {
+	const before = describeLook(shown);
+	const now = describeLook(wanted);
+	const isRecent = shown.every(marker => Date.now() - (setAt.get(marker) ?? 0) < counterPauseMs);
+	return before === now || (isRecent && withoutCounters(before) === withoutCounters(now));
 }
 
 function describeLook(diagnostics: readonly Diagnostic[]): string {

@@ -71,7 +71,7 @@ export class ContextNode implements ClusterRow {
 			ownNamespace: entry.context.namespace,
 			row: this,
 		});
-		return [...this.#linkRows().map(note => ({ ...note, key, entry })), ...sections, ...checksRows(state)];
+		return [...this.#linkRows().map(note => ({ ...note, key, entry })), ...sections, ...checksRows(this.#app, state)];
 	}
 
 	#linkRows(): TreeNode[] {

@@ -7,22 +7,23 @@ import type { Facts } from '../../model/facts.ts';
 import { actions } from '../../report/page/findings-section.ts';
 import { html, prose, type Html } from '../../report/page/html.ts';
 import type { PageAction } from '../../report/page/links.ts';
+import { commandLink, pageCommands } from '../page/command-link.ts';
 import { EtcdMemory } from './etcd-memory.ts';
 
-/** The page must allow these commands. */
-const etcdAccessCommands = {
-	allow: 'quorum.allowEtcdAccess',
-	revoke: 'quorum.revokeEtcdAccess',
-	certificates: 'quorum.chooseEtcdCertificates',
-	connect: 'quorum.addConnection',
-} as const;
+/** The button that asks for more access to etcd, if there is more to allow. */
+export function findAccessAction(memento: Memento, entry: ContextEntry, facts: Partial<Facts>): PageAction | undefined {
+	const options = new EtcdMemory(memento, entry).options();
+	return etcdOfferOf(facts, options)?.action === 'allow' && options.route !== 'exec'
+		? { label: t('Allow Access to etcd…'), href: commandLink(pageCommands.allowAccess, entry.key) }
+		: undefined;
+}
 
 /** For the page of a context: how deep Quorum looks into etcd, with a button for the next step. */
 export function etcdAccessPart(
 	memento: Memento,
 	entry: ContextEntry,
 	facts: Partial<Facts>,
-	commandLink: (command: string, ...args: readonly string[]) => string,
+	inHeader: readonly PageAction[],
 ): Html | undefined {
 	const memory = new EtcdMemory(memento, entry);
 	const offer = etcdOfferOf(facts, memory.options());
@@ -30,15 +31,15 @@ export function etcdAccessPart(
 	const links: PageAction[] = [];
 	const urls = offer?.action === 'connect' ? memory.reachable(offer.urls) : [];
 	if (offer?.action === 'connect') {
-		const href = commandLink(etcdAccessCommands.connect, ...(urls.length > 0 ? [urls.join(',')] : []));
+		const href = commandLink(pageCommands.addConnection, ...(urls.length > 0 ? [urls.join(',')] : []));
 		links.push({ label: t('Connect to etcd Directly…'), href, isMain: true });
 	} else if (offer?.action === 'allow') {
-		links.push({ ...link(t('Allow Access to etcd…'), etcdAccessCommands.allow), isMain: !memory.allowed });
+		links.push({ ...link(t('Allow Access to etcd…'), pageCommands.allowAccess), isMain: !memory.allowed });
 	} else if (offer?.action === 'certificates') {
-		links.push(link(t('Set etcd Client Certificates…'), etcdAccessCommands.certificates));
+		links.push(link(t('Set etcd Client Certificates…'), pageCommands.chooseCertificates));
 	}
 	if (memory.allowed) {
-		links.push(link(t('Revoke Access'), etcdAccessCommands.revoke));
+		links.push(link(t('Revoke Access'), pageCommands.revokeAccess));
 	}
 	// The offer already names the access that was used.
 	const { used: _used, ...access } = facts.etcdAccess ?? {};
@@ -46,7 +47,7 @@ export function etcdAccessPart(
 	return offer || notes.length > 0
 		? html`<section class="access" aria-label="${t('Access to etcd')}">
 				<p class="dim">${offer?.text} ${urls.map(url => html`<code>${url}</code> `)} ${prose(notes.join(' '))}</p>
-				${actions(links)}
+				${actions(links.filter(({ href }) => inHeader.every(each => each.href !== href)))}
 			</section>`
 		: undefined;
 }

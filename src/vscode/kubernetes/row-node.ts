@@ -20,6 +20,8 @@ export interface RowPlace {
 	/** The run that has the findings of the rows. */
 	readonly run?: SessionRun | undefined;
 	readonly log: Log;
+	/** The children of a row that has `load`. */
+	readonly load?: (id: string, row: Row) => Promise<readonly Row[]> | undefined;
 }
 
 /** A row directly below a cluster. */
@@ -53,10 +55,6 @@ export class RowNode implements TreeNode, ObjectRow {
 		return this.row.diagnoses ? keyOfSet({ ...this.row.diagnoses, context }) : this.section && context;
 	}
 
-	get isRequested(): boolean {
-		return this.row.load !== undefined;
-	}
-
 	item(): TreeItem {
 		const { label, description, details = [], mark, icon, object, ownsPods, diagnoses, isOpen, log } = this.row;
 		const { cluster, isCurrent } = this.place;
@@ -76,7 +74,7 @@ export class RowNode implements TreeNode, ObjectRow {
 	async children(): Promise<TreeNode[]> {
 		const { place, row } = this;
 		try {
-			const rows = row.load ? await row.load() : listChildren(row);
+			const rows = (await place.load?.(this.#id, row)) ?? listChildren(row);
 			return [
 				...(this.section?.first ?? []),
 				...findingNodes(place.run, row.findings ?? [], this.#id),

@@ -1,8 +1,10 @@
 import { makeControlPlaneSection } from '../../app/browse/control-plane-rows.ts';
 import { makeEtcdSetSection } from '../../app/browse/etcd-rows.ts';
 import { groupShownEvents, makeEventSection, type ShownEvents } from '../../app/browse/event-rows.ts';
+import { LoadedRows } from '../../app/browse/loaded-rows.ts';
 import { makeNodeSection } from '../../app/browse/node-rows.ts';
 import type { Row } from '../../app/browse/rows.ts';
+import { addLiveState, listWatchedPods } from '../../app/browse/scope-state.ts';
 import type { Seen } from '../../app/browse/seen.ts';
 import type { ShownCluster } from '../../app/browse/shown-cluster.ts';
 import { makeWorkloadSection } from '../../app/browse/workload-rows.ts';
@@ -33,6 +35,8 @@ export interface SectionSource {
 /** The rows below a context, a backup or a bundle. It outlives a Refresh, so that no section is missing while it is read again. */
 export class Sections {
 	readonly #app: App;
+	readonly #onChange: () => void;
+	#loaded: { readonly opened: unknown; readonly row: object; readonly rows: LoadedRows } | undefined;
 	readonly #events: LastResult<ShownEvents & { readonly notes: readonly string[] }>;
 	readonly #workloads: LastResult<Row | undefined>;
 	readonly #hasClusterApi: LastResult<boolean>;
@@ -40,6 +44,7 @@ export class Sections {
 	constructor(app: App, onChange: () => void) {
 		const onDone = (error: unknown) => (error === undefined ? onChange() : app.log.failure(error));
 		this.#app = app;
+		this.#onChange = onChange;
 		this.#events = new LastResult(onDone);
 		this.#workloads = new LastResult(onDone);
 		this.#hasClusterApi = new LastResult(onDone);
@@ -47,7 +52,8 @@ export class Sections {
 
 	/** Only those that have something to show. */
 	list(source: SectionSource): TreeNode[] {
-		const { seen, place, cluster, etcd, members = [], ownNamespace = 'default' } = source;
+		const { seen, cluster, etcd, members = [], ownNamespace = 'default' } = source;
+		const place = { ...source.place, load: this.#createLoader(source) };
 		const opened = cluster?.opened();
 		const show = (row: Row | undefined, section: Section = {}) =>
 			row ? [new RowNode(place, `${place.cluster}/section`, row, section)] : [];
@@ -74,6 +80,21 @@ export class Sections {
 			...(isBackupKey(place.cluster) || isBundleKey(place.cluster) ? [] : show(makeEtcdSetSection(seen))),
 			...(cluster && isManager ? [clusterApiNode(this.#app, cluster, place, seen)] : []),
 		];
+	}
+
+	/** Refresh, and a new connection, forget what was read. */
+	#createLoader({ seen, place, cluster, row }: SectionSource): NonNullable<RowPlace['load']> {
+		const opened = cluster?.opened();
+		if (this.#loaded?.row !== row || this.#loaded.opened !== opened) {
+			const isFile = isBackupKey(place.cluster) || isBundleKey(place.cluster);
+			this.#loaded = { opened, row, rows: new LoadedRows(isFile ? undefined : this.#onChange) };
+		}
+		const { rows } = this.#loaded;
+		return (id, parent) => {
+			const { load } = parent;
+			const loading = load && rows.get(id, { ...parent, load }, listWatchedPods(parent, seen));
+			return loading?.then(children => children.map(child => addLiveState(child, seen)));
+		};
 	}
 
 	#makeEvents({ seen, place, cluster }: SectionSource): Row | undefined {

@@ -1,6 +1,7 @@
 import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, type TextDocument } from 'vscode';
 import { t } from '../../base/localize.ts';
 import { describeProposal } from '../../config/editor/proposal-title.ts';
+import type { Finding } from '../../model/finding.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
 import type { FindingAction } from '../findings/finding-action.ts';
 import { actionsOf } from '../findings/finding-actions.ts';
@@ -16,7 +17,9 @@ export function actionsAt(document: TextDocument, diagnostics: readonly Diagnost
 	const repairs = sorted.flatMap(diagnostic =>
 		listLiveActions(diagnostic)
 			.filter(({ command }) => !notAtLightbulb.has(command))
-			.map(action => commandAction(action, diagnostic)),
+			.map((action, index) =>
+				Object.assign(commandAction(action, diagnostic), { isPreferred: index === 0 && isChange(action) }),
+			),
 	);
 	const explain = sorted
 		.slice(0, 1)
@@ -47,15 +50,22 @@ function listLiveActions(diagnostic: Diagnostic): FindingAction[] {
 	if (!marked) {
 		return [];
 	}
-	const actions = marked.findings.flatMap(finding => {
-		const { proposal, change } = finding;
-		return actionsOf(marked.run, finding).map(action =>
-			isChange(action) && proposal && change
-				? { ...action, title: describeProposal(proposal, change.files.length) }
-				: action,
-		);
-	});
+	const actions = marked.findings.flatMap(finding =>
+		actionsOf(marked.run, finding).flatMap(action => (isChange(action) ? listChanges(action, finding) : [action])),
+	);
 	return withoutRepeated(actions).sort((a, b) => Number(isChange(b)) - Number(isChange(a)));
+}
+
+/** The change of the marked file alone, and then that of all files. */
+function listChanges(ofAll: FindingAction, { proposal, change, location }: Finding): FindingAction[] {
+	if (!proposal || !change) {
+		return [ofAll];
+	}
+	if (!location || !change.files.includes(location.file)) {
+		return [{ ...ofAll, title: describeProposal(proposal, change.files.length) }];
+	}
+	const here = { ...ofAll, title: describeProposal(proposal, 1), args: [...ofAll.args, location.file] };
+	return change.files.length > 1 ? [here, ofAll] : [here];
 }
 
 function isChange({ command }: FindingAction): boolean {
@@ -73,7 +83,7 @@ function checkOf({ code }: Diagnostic): string {
 function commandAction(from: FindingAction, diagnostic: Diagnostic): CodeAction {
 	const action = codeAction(from.title, diagnostic);
 	action.command = { title: from.title, command: from.command, arguments: [...from.args] };
-	action.isPreferred = isChange(from);
+
 	return action;
 }
 

@@ -1,11 +1,10 @@
 import { CodeLens, Range, type Uri } from 'vscode';
 import { findingsOf } from '../../engine/report.ts';
-import { memberLabel } from '../../report/member-label.ts';
+import { isAboutMember, memberLabel } from '../../report/member-label.ts';
 import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { isAboutMember } from './member-properties.ts';
 import { asOf } from '../ui/time.ts';
 import { memberDetails } from './member-details.ts';
 import { findMember, memberTargetOf, type FoundMember } from './member-of.ts';

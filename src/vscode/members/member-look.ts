@@ -6,12 +6,12 @@ import { findingsOf } from '../../engine/report.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
-import { describeLapse, type LiveMember } from '../../report/live-member.ts';
-import { shortMemberLabel } from '../../report/member-label.ts';
+import { describeLapseBriefly, type LiveMember } from '../../report/live-member.ts';
+import { isAboutMember, shortMemberLabel } from '../../report/member-label.ts';
 import { roleWord } from '../../report/report-words.ts';
 import type { ClusterHealth, ClusterState } from '../clusters/cluster.ts';
 import { membersOf, podOf, podStateOf } from './member-pods.ts';
-import { isAboutMember, memberProperties } from './member-properties.ts';
+import { memberProperties } from './member-properties.ts';
 
 type Shown = Pick<ClusterState, 'health' | 'facts' | 'members' | 'shown'>;
 
@@ -56,7 +56,8 @@ export function listMemberRows({ health, shown, ...state }: Shown): MemberRow[] 
 			label: shortMemberLabel(member, members),
 			words: mark === 'error' && hasOnlyRole && problems[0] ? [problems[0].title, ...own.words] : own.words,
 			mark: mark === 'healthy' && !health.isLive ? 'old' : mark,
-			isUp: own.isUp,
+			// A kubelet that has lost etcd cannot report that its pod is no longer ready.
+			isUp: problems.some(({ check }) => check === 'kubernetes/etcd-peer-lost') && !member.asked ? false : own.isUp,
 			isLeader: member.reachable && member.role === 'leader',
 			findings,
 		};
@@ -69,7 +70,7 @@ function describeMember(
 	health: ClusterHealth,
 ): Pick<MemberRow, 'words' | 'isUp'> & { readonly mark: Mark } {
 	const { reachable, asked, role, isLeaderless } = member;
-	const { silence, last } = describeLapse(member, health, Date.now());
+	const { silence, last } = describeLapseBriefly(member);
 	const before = last === undefined ? [] : [last];
 	if (silence !== undefined) {
 		// One that is still reachable hangs, and its request has not timed out yet.
@@ -100,7 +101,8 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 	const findings = readSeen(shown.collected, shown.report).problems.filter(
 		each =>
 			!ofMembers.has(findingKey(each)) &&
-			(/^(?:kubernetes\/etcd-|etcd\/)/.test(each.check) || findMissingComponent(each) === 'etcd'),
+			(/^(?:kubernetes\/(?:etcd-|storage-near-quota)|etcd\/)/.test(each.check) ||
+				findMissingComponent(each) === 'etcd'),
 	);
 	const isCounted = rows.length > 0 && rows.every(({ isUp }) => isUp !== undefined);
 	const storage = plane && (!isCounted || plane.storage.level === 'error') ? plane.storage : undefined;

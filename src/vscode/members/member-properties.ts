@@ -1,6 +1,5 @@
 import { alarmIn } from '../../etcd/analysis/alarms.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { answersOf, failedReplies } from '../../model/reply.ts';
 import { quotaPercent, roleWord, sizeOf } from '../../report/report-words.ts';
@@ -22,10 +21,6 @@ export function memberProperties(member: MemberSummary, facts: Partial<Facts>, w
 		...(member.version === undefined ? [] : [member.version]),
 		...(percent !== undefined || member.dbSizeBytes === undefined ? [] : [sizeOf(member)]),
 	];
-}
-
-export function isAboutMember({ subject }: Finding, { id, endpoint }: MemberSummary): boolean {
-	return subject.kind === 'member' && (subject.id && id ? subject.id === id : subject.endpoint === endpoint);
 }
 
 /** Alarms from the alarm list and from the member's status, which is also available without quorum. */

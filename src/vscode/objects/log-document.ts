@@ -2,6 +2,7 @@ import { Disposable, Range, Selection, window, workspace, type TextEditor, type 
 import { followSource, type LogSource } from '../../app/objects/log-source.ts';
 import type { App } from '../app.ts';
 import { keepWhileOpen, type Content } from './open-documents.ts';
+import { wrapLines } from './wrap-lines.ts';
 
 /** Time between two updates of the editor. It must be longer than the pause after which the markers of a log are updated. */
 const updateMs = 800;
@@ -16,6 +17,9 @@ export async function showLog(app: App, uri: Uri, source: LogSource, hasMore: bo
 		const end = document.lineCount - 1;
 		await window.showTextDocument(document, { preview: false, selection: new Range(end, 0, end, 0) });
 		log.followWhileVisible();
+		if (!hasMore) {
+			await wrapLines(document);
+		}
 	});
 }
 

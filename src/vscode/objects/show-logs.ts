@@ -2,6 +2,7 @@ import { Uri } from 'vscode';
 import { ContainerLog } from '../../app/objects/container-log.ts';
 import { findPods, isNode } from '../../app/objects/find-pods.ts';
 import type { LogSource } from '../../app/objects/log-source.ts';
+import { MergedLog, mergeSavedLogs } from '../../app/objects/merged-log.ts';
 import { openKubeletLog } from '../../app/objects/node-log.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -20,7 +21,7 @@ import { offerLogSteps } from './log-steps.ts';
 import { pickPod } from './pick-target.ts';
 import { demandCluster, openObjects, readWithProgress, trackConnection } from './read-cluster.ts';
 
-/** Shows and follows the log of a pod, a node or a member. An owner leads to its failing pod. */
+/** Shows and follows the log of a pod, a node or a member. An owner has those of all its pods. */
 export async function showLogs(app: App, ...args: readonly unknown[]): Promise<Uri | undefined> {
 	// A row of the logs of a bundle gives the number of its log.
 	const bundle = app.bundles.find(typeof args[0] === 'string' ? args[0] : undefined);
@@ -114,8 +115,9 @@ async function showFromApiServer(app: App, request: Request, object: ObjectRefer
 	return readAndShow(app, exact, name.startsWith(container) ? name : `${name} ${container}`, source);
 }
 
-/** An owner leads to its failing pod or its only one. Otherwise, the user chooses. */
-async function showLogOfPods(app: App, { cluster, run }: Request, of: ObjectReference): Promise<Uri | undefined> {
+/** The previous log of an owner is that of its failing pod or its only one. Otherwise, the user chooses. */
+async function showLogOfPods(app: App, request: Request, of: ObjectReference): Promise<Uri | undefined> {
+	const { cluster, run } = request;
 	const pods = await readWithProgress(t('Reading {0}', cluster.name), async signal =>
 		findPods(await openObjects(app, cluster), of, signal, nowOf(cluster)),
 	);
@@ -129,6 +131,14 @@ async function showLogOfPods(app: App, { cluster, run }: Request, of: ObjectRefe
 				? t('The bundle contains no pods of {0}.', objectLabel(of))
 				: t('{0} has no pods.', objectLabel(of)),
 		);
+	}
+	if (pods.length > 1 && run !== 'previous' && !isNode(of)) {
+		const { access, key } = cluster;
+		const merged =
+			access.kind === 'bundle'
+				? mergeSavedLogs(access.bundle.served, pods)
+				: new MergedLog(trackConnection(app, key), of, pods);
+		return readAndShow(app, request, of.name, merged);
 	}
 	const isClear = !isNode(of) && (pods.length === 1 || first.reason !== undefined);
 	return showRun(

@@ -1,3 +1,4 @@
+import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { Finding, Subject } from '../../model/finding.ts';
 import type { SessionRun, Source } from '../session.ts';
@@ -82,7 +83,7 @@ export function repairOfFinding(
 	return repair && { repair, args: [source.key, finding.check, memberId], does };
 }
 
-export function repairLabel(repair: Repair): string {
+export function repairLabel(repair: Repair, quotaBytes = 0): string {
 	return {
 		compact: t('Compact…'),
 		renew: t('Renew Certificates…'),
@@ -90,7 +91,7 @@ export function repairLabel(repair: Repair): string {
 		disarm: t('Disarm Alarm…'),
 		'free-space': t('Free Space…'),
 		promote: t('Promote to Voter…'),
-		'raise-quota': t('Raise Quota…'),
+		'raise-quota': t('Restart Members with {0}…', formatBytes(quotaBytes)),
 		replace: t('Replace Member…'),
 		'save-snapshot': t('Save Snapshot…'),
 	}[repair];
@@ -103,7 +104,7 @@ function memberIdOf(subject: Subject | undefined): string | undefined {
 /** Creates the plan for a repair. `memberId` is the member of the finding. */
 export function repairOperation(repair: Repair, memberId: string | undefined, quotaBytes?: number): Operation {
 	return {
-		label: repairLabel(repair).replace('…', ''),
+		label: repairLabel(repair, quotaBytes).replace('…', ''),
 		plan: async (state, findFiles) => {
 			const cluster = await import('./cluster-operations.ts');
 			const member = memberId === undefined ? undefined : await import('./member-operations.ts');

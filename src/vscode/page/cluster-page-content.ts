@@ -1,35 +1,43 @@
 import { t } from '../../base/localize.ts';
+import { isOfApplications } from '../../engine/applications.ts';
+import { explain, mainCauseOf } from '../../engine/explain.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
+import type { ControlPlane } from '../../model/control-plane.ts';
 import type { Location } from '../../model/finding.ts';
+import { failedReplies, isOmitted } from '../../model/reply.ts';
 import { describeLapse } from '../../report/live-member.ts';
+import { listHeadNotes } from '../../report/page/gaps-line.ts';
 import type { Html } from '../../report/page/html.ts';
-import type { PageAction, PageLinks } from '../../report/page/links.ts';
+import type { PageLinks } from '../../report/page/links.ts';
 import { liveBodyOf } from '../../report/page/live-page.ts';
 import type { App } from '../app.ts';
 import { describeCollection } from '../bundles/bundle-node.ts';
 import { commandLink, pageCommands as commands } from './command-link.ts';
 import type { Cluster, ClusterState } from '../clusters/cluster.ts';
-import { findNextRepair, listCardActions } from '../findings/card-actions.ts';
+import { listCardActions } from '../findings/card-actions.ts';
 import { placeLinkOf } from '../findings/finding-place.ts';
 import { etcdAccessPart, listAccessNotes } from '../kubernetes/etcd-access-part.ts';
 import type { SessionRun } from '../session.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { fileUriOf } from '../nodes/host-document.ts';
 import { findDiffLink } from '../nodes/lead-diff.ts';
-import { offersNodes } from '../nodes/unresponsive.ts';
+import { listPageActions } from './page-actions.ts';
 
 /** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
 export function bodyOf(app: App, key: string, cluster: Cluster | undefined, parts: readonly Html[]): Html {
 	const state = app.clusters.stateOf(key);
 	const { shown, health, diagnosis, facts } = state;
-	const links = { ...(shown && linksOf(shown)), actions: cluster ? clusterActions(app, cluster, state) : [] };
+	const actions = cluster ? listPageActions(app, cluster, state) : [];
+	const links = { ...(shown && linksOf(shown)), actions };
 	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
 	const isOld = !health.isLive;
+	const controlPlane = controlPlaneOf(facts);
+	const headline = [...describeUnseenEtcd(shown, controlPlane), health.sentence].join(' ');
 	const sentence =
 		isOld && health.at !== undefined && !shown?.report.saved
-			? t('As of {0}: {1}', dayAndTime(health.at), health.sentence)
-			: health.sentence;
-	const controlPlane = controlPlaneOf(facts);
+			? t('As of {0}: {1}', dayAndTime(health.at), headline)
+			: headline;
+
 	return liveBodyOf(shown && { report: shown.report, facts, controlPlane, checks: [] }, links, {
 		key,
 		name: cluster?.name ?? shown?.source.name ?? '',
@@ -46,8 +54,21 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 				: statusOf(state),
 		notes: notesOf(state, cluster),
 		parts,
-		access: entry && shown && etcdAccessPart(app.globalState, entry, facts, commandLink),
+		access: entry && shown && etcdAccessPart(app.globalState, entry, facts, actions),
 	});
+}
+
+/** The user has asked about etcd, so a headline about an application begins with what is known of it. */
+function describeUnseenEtcd(run: SessionRun | undefined, plane: ControlPlane | undefined): string[] {
+	const cause = run && plane?.storage.level === 'healthy' && mainCauseOf(explain(run.report));
+	if (!cause || !isOfApplications(cause)) {
+		return [];
+	}
+	return [
+		run.report.members.some(({ reachable }) => reachable)
+			? t('etcd responds.')
+			: t('etcd responds, but its members were not checked.'),
+	];
 }
 
 function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterState): string {
@@ -70,50 +91,22 @@ function notesOf(state: ClusterState, cluster: Cluster | undefined): string[] {
 			t('Another cluster now responds at this address. Its ID is {0}; before, it was {1}.', state.id, state.formerId),
 		);
 	}
+	const { etcdAccess, statuses = [] } = state.facts;
+	if (etcdAccess?.used === 'exec' && statuses.every(isOmitted)) {
+		// The user has allowed etcdctl, and would not see why the page still knows so little.
+		notes.push(
+			...failedReplies(statuses)
+				.slice(0, 1)
+				.map(({ silence }) => silence.message),
+		);
+	}
 	const shownBelow = cluster?.access.kind === 'context' ? listAccessNotes(state.facts) : [];
-	return [...notes, ...(shown?.report.notes ?? []).filter(note => !shownBelow.includes(note))];
-}
-
-function clusterActions(app: App, { key, access }: Cluster, state: ClusterState): PageAction[] {
-	const action = (label: string, command: string, isMain = false) => ({
-		label,
-		href: commandLink(command, key),
-		isMain,
-	});
-	const repair = findNextRepair(state);
-	const actions: PageAction[] = repair ? [repair] : [];
-	if (offersNodes(app, key)) {
-		actions.push(action(t('Check the Nodes…'), commands.checkNodes, !repair));
-	} else if (access.kind === 'report' && access.source.kind === 'nodes') {
-		actions.push(action(t('Diagnose Again'), commands.checkNodes, !repair));
-	}
-	if (access.kind !== 'report' || access.source.kind === 'statefulset') {
-		const label = state.diagnosis ? t('Diagnose Again') : t('Diagnose etcd');
-		actions.push(action(label, commands.diagnose, actions.length === 0));
-	}
-	if (['connection', 'context'].includes(access.kind) && (!state.isConnected || state.problem !== undefined)) {
-		actions.push(action(t('Connect'), commands.connect));
-	}
-	if (
-		access.kind === 'connection' ||
-		(access.kind === 'context' && state.facts.etcdAccess?.distribution !== 'managed')
-	) {
-		actions.push(action(t('Run Maintenance…'), commands.maintain));
-	}
-	if (state.diagnosis?.report.refused) {
-		actions.push(action(t('Copy Missing RBAC Role'), commands.copyRole));
-	}
-	if (app.session.previous(key)) {
-		actions.push(action(t('Compare with Previous'), commands.compare));
-	}
-	if (state.diagnosis && !app.session.early(key)) {
-		actions.push(action(t('Export Report…'), commands.export));
-	}
-	return actions;
+	return [...notes, ...(shown ? listHeadNotes(shown.report) : []).filter(note => !shownBelow.includes(note))];
 }
 
 function linksOf(run: SessionRun): PageLinks {
 	return {
+		investigate: { label: t('Investigate in Chat'), href: commandLink(commands.investigate, run.source.key) },
 		check: id => commandLink(commands.check, id),
 		fileAt: location => fileLink(run, location),
 		placeOf: about => placeLinkOf(run, about),

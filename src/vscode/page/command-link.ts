@@ -17,6 +17,7 @@ export const pageCommands = {
 	chooseCertificates: 'quorum.chooseEtcdCertificates',
 	addConnection: 'quorum.addConnection',
 	ignore: 'quorum.ignoreFinding',
+	investigate: 'quorum.investigate',
 	copy: 'quorum.copyFinding',
 	show: 'quorum.showFinding',
 	check: 'quorum.showCheck',

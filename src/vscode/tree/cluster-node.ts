@@ -49,7 +49,7 @@ export class ClusterNode implements ClusterRow {
 		const { key } = this;
 		const state = this.#state;
 		const link = this.#saved ? connectRows(key, state) : [];
-		return [...link.map(note => ({ ...note, key })), ...memberNodes(key, state), ...checksRows(state)];
+		return [...link.map(note => ({ ...note, key })), ...memberNodes(key, state), ...checksRows(this.#app, state)];
 	}
 
 	async otherRows(): Promise<TreeNode[]> {

@@ -19,6 +19,8 @@ export class ClusterTree extends Tree {
 	readonly #requested = new Map<string, Promise<TreeNode[]>>();
 	/** Part of the ID of a row: VS Code expands a row by itself only if the ID is new. */
 	readonly #openings = new Map<string, number>();
+	/** If the ID of a drawn node changes, VS Code later paints its old look over another row. */
+	readonly #ids = new WeakMap<TreeNode, string>();
 	/** The reasons for which rows were expanded; each one expands a row once. */
 	readonly #reasons = new WeakSet<object>();
 	readonly #diagnosing = new Set<string>();
@@ -77,11 +79,19 @@ export class ClusterTree extends Tree {
 		void next.then(() => this.#next === next && super.refresh());
 	}
 
+	/** Selects the row at the end of this path of IDs below a cluster, or the last one that is found. */
+	async reveal(key: string, path: readonly string[]): Promise<void> {
+		if (this.#view) {
+			await (await import('./reveal-row.ts')).revealRow(this.#view, this.drawn, () => this.#rows.get(key), path);
+		}
+	}
+
 	override getTreeItem(node: TreeNode): TreeItem {
 		const item = super.getTreeItem(node);
 		if (isCluster(node)) {
 			const { Expanded, Collapsed } = TreeItemCollapsibleState;
-			item.id = `${node.key}/${this.#openings.get(node.key) ?? 0}`;
+			item.id = this.#ids.get(node) ?? `${node.key}/${this.#openings.get(node.key) ?? 0}`;
+			this.#ids.set(node, item.id);
 			item.collapsibleState = this.#open.has(node.key) ? Expanded : Collapsed;
 		}
 		return item;

@@ -1,6 +1,5 @@
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
-import { memoize } from '../../base/memoize.ts';
 import { ageInMinutes } from '../../base/short-age.ts';
 import { decideAlertLevel } from '../../report/alert-level.ts';
 import type { HealthLevel } from '../../report/health.ts';
@@ -47,9 +46,6 @@ function describeCourse({ course, health }: ClusterState, now: number): string[]
 			: [];
 }
 
-// Until a cluster is judged again, its reports have the same verdicts.
-const gradeWarning = memoize((_: Report['verdicts'], report: Report) => decideAlertLevel(report, 'warning'));
-
 /** What the icon of a cluster shows. `none`: nothing is known. */
 export function healthMark(state: ClusterState): HealthLevel | 'busy' | 'old' | 'none' {
 	const { level, isLive, at } = state.health;
@@ -57,7 +53,7 @@ export function healthMark(state: ClusterState): HealthLevel | 'busy' | 'old' | 
 		return 'busy';
 	}
 	if (level === 'warning' && state.shown) {
-		return gradeWarning(state.shown.report.verdicts, state.shown.report);
+		return decideAlertLevel(state.shown.report, level);
 	}
 	if (isLive || level === 'error' || level === 'warning') {
 		return level;

@@ -1,4 +1,5 @@
 import type { TreeItem } from 'vscode';
+import { counterPauseMs, withoutCounters } from '../ui/counters.ts';
 
 /**
  * Holds data but no client. To update a row, the fields of a newer node with the same ID are assigned to it, so what can
@@ -11,6 +12,12 @@ export interface TreeNode {
 	readonly isRequested?: boolean;
 }
 
+interface Drawn {
+	readonly id: string | undefined;
+	readonly look: string;
+	readonly at: number;
+}
+
 /** The parent of the top rows has no item. */
 export type Parent = Partial<TreeNode>;
 
@@ -20,7 +27,7 @@ export type Parent = Partial<TreeNode>;
  */
 export class DrawnRows {
 	readonly #onRedraw: (node: Parent) => void;
-	readonly #looks = new WeakMap<Parent, { readonly id: string | undefined; readonly look: string }>();
+	readonly #looks = new WeakMap<Parent, Drawn>();
 	readonly #children = new WeakMap<Parent, Promise<TreeNode[]>>();
 	/** By ID, because a redraw replaces the nodes. */
 	readonly #closed = new Set<string | undefined>();
@@ -45,9 +52,14 @@ export class DrawnRows {
 		return this.#children.has(node);
 	}
 
+	/** The nodes by which VS Code knows the rows below this one. */
+	listDrawn(node: Parent): Promise<TreeNode[]> | undefined {
+		return this.#children.get(node);
+	}
+
 	drawItem(node: TreeNode): TreeItem {
 		const item = node.item();
-		this.#looks.set(node, { id: item.id, look: describeLook(item) });
+		this.#looks.set(node, { id: item.id, look: describeLook(item), at: Date.now() });
 		return item;
 	}
 
@@ -79,8 +91,8 @@ export class DrawnRows {
 	async update(node: Parent): Promise<void> {
 		const drawn = this.#looks.get(node);
 		const look = drawn && node.item && describeLook(node.item());
-		if (look !== undefined && look !== drawn?.look) {
-			this.#looks.set(node, { id: drawn?.id, look });
+		if (drawn && look !== undefined && isOutdated(drawn, look)) {
+			this.#looks.set(node, { id: drawn.id, look, at: Date.now() });
 			return this.redraw(node);
 		}
 		const pending = this.#children.get(node);
@@ -101,7 +113,19 @@ export class DrawnRows {
 	}
 }
 
-function describeLook({ label, description, iconPath, tooltip, contextValue, collapsibleState }: TreeItem): string {
+function isOutdated({ look, at }: Drawn, now: string): boolean {
+	return look !== now && (Date.now() - at >= counterPauseMs || withoutCounters(look) !== withoutCounters(now));
+}
+
+function describeLook({
+	label,
+	description,
+	iconPath,
+	tooltip,
+	contextValue,
+	collapsibleState,
+	command,
+}: TreeItem): string {
 	const text = typeof tooltip === 'object' ? tooltip.value : tooltip;
-	return JSON.stringify([label, description, iconPath, text, contextValue, collapsibleState]);
+	return JSON.stringify([label, description, iconPath, text, contextValue, collapsibleState, command?.arguments]);
 }

@@ -1,6 +1,9 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
-import { findingNodes } from './finding-node.ts';
-import { extentOf, gradeGroup, topGroups, type FindingGroup, type Grouping } from './finding-groups.ts';
+import { t } from '../../base/localize.ts';
+import { labelProblem } from '../../report/page/problem-label.ts';
+import { causeKey } from '../findings/finding-place.ts';
+import { FindingNode, findingNodes } from './finding-node.ts';
+import { extentOf, gradeGroup, topGroups, type FindingGroup, type Found, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 import { repairOfCause } from '../operations/finding-plans.ts';
@@ -14,7 +17,32 @@ export function findingGroupNodes(
 	{ grouping, filter }: FindingsView,
 	ageOf: (key: string) => string,
 ): TreeNode[] {
-	return topGroups(runs, grouping, filter).map(group => new FindingGroupNode(group, grouping, ageOf(group.id)));
+	return topGroups(runs, grouping, filter).map(group => createNode(group, grouping, ageOf(group.id)));
+}
+
+function createNode(group: FindingGroup, grouping: Grouping, age = ''): TreeNode {
+	const node = new FindingGroupNode(group, grouping, age);
+	const [only, ...others] = group.found;
+	return group.cause && only && others.length === 0 ? new SingleCauseNode(node, only) : node;
+}
+
+/** A cause with one finding has no child, and so takes the menu of that finding. */
+class SingleCauseNode extends FindingNode {
+	readonly ofCause: FindingGroupNode;
+	readonly key: string;
+
+	constructor(ofCause: FindingGroupNode, { run, finding }: Found) {
+		super(run, finding, ofCause.group.id);
+		this.ofCause = ofCause;
+		this.key = run.source.key;
+	}
+
+	override item(): TreeItem {
+		const { contextValue, collapsibleState, description } = super.item();
+		const item = this.ofCause.item();
+		const menu = item.contextValue === 'findings.unresponsive' ? {} : { contextValue };
+		return Object.assign(item, menu, { collapsibleState, description });
+	}
 }
 
 export class FindingGroupNode implements TreeNode {
@@ -53,7 +81,14 @@ export class FindingGroupNode implements TreeNode {
 			...(cause && { tooltip: [cause.because, ...cause.evidence, `→ ${cause.action}`].join('\n\n') }),
 			icon: isCluster ? new ThemeIcon('server', icon.color) : icon,
 			contextValue: this.repair ? 'findings.fixable' : isUnresponsive ? 'findings.unresponsive' : 'findings',
-			children: isOfOneCheck && (found.length > 3 || grade === 'info') ? 'closed' : 'open',
+			...(cause && {
+				command: {
+					command: 'quorum.showFinding',
+					title: t('Show'),
+					arguments: [{ cluster: this.key, findingKey: causeKey(cause) }],
+				},
+			}),
+			children: cause || (isOfOneCheck && (found.length > 3 || grade === 'info')) ? 'closed' : 'open',
 		});
 	}
 
@@ -61,9 +96,9 @@ export class FindingGroupNode implements TreeNode {
 	children(): TreeNode[] {
 		const { id, found, groups, isOfOneCheck = false } = this.group;
 		if (groups) {
-			return groups.map(group => new FindingGroupNode(group, this.#grouping));
+			return groups.map(group => createNode(group, this.#grouping));
 		}
-		const look = { isBelowTitle: isOfOneCheck, isGraded: this.#grouping !== 'severity' };
+		const look = { isBelowTitle: isOfOneCheck, isGraded: this.#grouping !== 'severity', isNamed: true };
 		return [...Map.groupBy(found, ({ finding }) => finding.check)].flatMap(([check, alike]): TreeNode[] => {
 			if (alike.length === 1 || isOfOneCheck || this.#grouping === 'check') {
 				return [...Map.groupBy(alike, ({ run }) => run)].flatMap(([run, own]) =>
@@ -75,7 +110,10 @@ export class FindingGroupNode implements TreeNode {
 					),
 				);
 			}
-			const label = alike[0]?.finding.title ?? check;
+			const label = labelProblem({
+				title: alike[0]?.finding.title ?? check,
+				findings: alike.map(({ finding }) => finding),
+			});
 			return [new FindingGroupNode({ id: `${id}/${check}`, label, found: alike, isOfOneCheck: true }, this.#grouping)];
 		});
 	}

@@ -2,7 +2,8 @@ import { findingsOf } from '../../engine/report.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
-import { gradeCause, gradeFinding, sortByGrade, type Grade } from '../../report/grade.ts';
+import { gradeCause, gradeFinding, listGrades, sortByGrade, type Grade } from '../../report/grade.ts';
+import { labelProblem } from '../../report/page/problem-label.ts';
 import { groupTitle } from '../../report/report-words.ts';
 import type { SessionRun } from '../session.ts';
 import { countsInWords } from '../ui/words-of.ts';
@@ -67,7 +68,7 @@ function byCause(runs: readonly SessionRun[]): FindingGroup[] {
 	const causes = explained.flatMap(({ run, ...cluster }) =>
 		cluster.causes.map((cause, index) => ({
 			id: `${run.source.key}/${cause.cause}/${cluster.causes.slice(0, index).filter(each => each.cause === cause.cause).length}`,
-			label: cause.title,
+			label: labelProblem(cause),
 			found: cause.findings.map(finding => ({ run, finding })),
 			cause,
 		})),
@@ -96,7 +97,7 @@ export function gradeGroup({ cause, found, groups = [] }: FindingGroup): Grade |
 export function extentOf({ cause, found, groups }: FindingGroup): string {
 	const count = found.length;
 	if (groups) {
-		return countsInWords(found.map(({ finding }) => finding));
+		return countsInWords(found[0] ? listGrades(found[0].run.report) : []);
 	}
 	if (!cause) {
 		return count === 1 ? t('1 finding') : t('{0} findings', count);

@@ -1,10 +1,10 @@
 import type { TreeItem } from 'vscode';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { gradeFinding } from '../../report/grade.ts';
-import { shortMemberLabel } from '../../report/member-label.ts';
+import { isAboutMember, shortMemberLabel } from '../../report/member-label.ts';
+import { labelProblem } from '../../report/page/problem-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
-import { isAboutMember } from '../members/member-properties.ts';
 import { repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -15,6 +15,8 @@ interface FindingLook {
 	readonly isBelowTitle: boolean;
 	/** Whether its icon shows how urgent it is, instead of its severity. */
 	readonly isGraded: boolean;
+	/** No row above it names its object. */
+	readonly isNamed?: boolean;
 }
 
 /** VS Code can keep the arguments of a row's command forever, so they must not hold the facts of a run. */
@@ -44,7 +46,12 @@ export class FindingNode implements TreeNode {
 	readonly #id: string;
 	readonly #look: FindingLook;
 
-	constructor(run: SessionRun, finding: Finding, id: string, look = { isBelowTitle: false, isGraded: true }) {
+	constructor(
+		run: SessionRun,
+		finding: Finding,
+		id: string,
+		look: FindingLook = { isBelowTitle: false, isGraded: true },
+	) {
 		this.#look = look;
 		this.run = run;
 		this.finding = finding;
@@ -65,10 +72,12 @@ export class FindingNode implements TreeNode {
 		const name = member?.name || member?.endpoint || brief;
 		const rest =
 			this.#look.isBelowTitle && brief.startsWith(name) ? brief.slice(name.length).replace(/^[:： ]+/, '') : brief;
+		const { title } = this.finding;
+		const named = this.#look.isNamed ? labelProblem({ title, findings: [this.finding] }) : title;
 		const reference: FindingReference = { cluster: source.key, findingKey: findingKey(this.finding) };
 		return treeItem({
 			id: this.#id,
-			label: this.#look.isBelowTitle ? subject : this.finding.title,
+			label: this.#look.isBelowTitle ? subject : named,
 			description: rest,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,

@@ -1,5 +1,6 @@
 import { ThemeIcon } from 'vscode';
 import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { asOf } from '../ui/time.ts';
 import { healthMark } from './cluster-words.ts';
@@ -31,7 +32,9 @@ export function connectRows(key: string, { isConnected, isConnecting, problem, s
 	return isConnected ? [] : [noteNode(`${key}/link`, t('Not connected'), 'closed', 'kubeNote.closed')];
 }
 
-/** The checks, after the first diagnosis. */
-export function checksRows({ diagnosis, run }: ClusterState): TreeNode[] {
-	return diagnosis ? [new ChecksNode(run ?? diagnosis, diagnosis.report.takenAt)] : [];
+/** The checks of a diagnosis, if the user has asked for them. Their menu also grants permissions that were missing. */
+export function checksRows({ workspaceState }: App, { diagnosis, run }: ClusterState): TreeNode[] {
+	return diagnosis && (workspaceState.get('showsChecks') || diagnosis.report.refused)
+		? [new ChecksNode(run ?? diagnosis, diagnosis.report.takenAt)]
+		: [];
 }

@@ -18,6 +18,7 @@ export interface ClusterRow extends TreeNode {
 /** A tree below `roots`. Each of `changes` reloads all nodes; stable IDs keep them expanded. */
 export class Tree implements TreeDataProvider<TreeNode> {
 	readonly #root: Parent;
+	readonly #parents = new WeakMap<TreeNode, TreeNode | undefined>();
 	readonly #changed = new EventEmitter<TreeNode[] | undefined>();
 	readonly onDidChangeTreeData: Event<TreeNode[] | undefined> = this.#changed.event;
 	readonly #redraws = new Redraws<Parent>(nodes => this.#redraw(nodes));
@@ -42,8 +43,14 @@ export class Tree implements TreeDataProvider<TreeNode> {
 		return this.drawn.drawItem(node);
 	}
 
-	getChildren(node?: TreeNode): Promise<TreeNode[]> {
-		return this.#redraws.track(this.listChildren(node));
+	async getChildren(node?: TreeNode): Promise<TreeNode[]> {
+		const children = await this.#redraws.track(this.listChildren(node));
+		children.forEach(child => this.#parents.set(child, node));
+		return children;
+	}
+
+	getParent(node: TreeNode): TreeNode | undefined {
+		return this.#parents.get(node);
 	}
 
 	protected listChildren(node?: TreeNode): Promise<TreeNode[]> {

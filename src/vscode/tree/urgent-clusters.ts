@@ -1,7 +1,7 @@
 import type { ViewBadge } from 'vscode';
 import { t } from '../../base/localize.ts';
-import { findingsOf } from '../../engine/report.ts';
 import type { Finding } from '../../model/finding.ts';
+import { listGrades } from '../../report/grade.ts';
 import { isBackupKey } from '../backups/backups.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { byUrgency } from '../clusters/state-words.ts';
@@ -9,13 +9,13 @@ import type { SessionRun } from '../session.ts';
 import { countsInWords } from '../ui/words-of.ts';
 
 /** What the badge counts: errors and warnings of running clusters, not those of opened files. */
-export function urgentFindings(runs: readonly SessionRun[]): Finding[] {
+export function urgentFindings(runs: readonly SessionRun[]): Pick<Finding, 'severity'>[] {
 	return runs
 		.filter(
 			({ source }) =>
 				['connection', 'kubernetes', 'nodes', 'statefulset'].includes(source.kind) && !isBackupKey(source.key),
 		)
-		.flatMap(({ report }) => findingsOf(report))
+		.flatMap(({ report }) => listGrades(report))
 		.filter(({ severity }) => severity !== 'info');
 }
 

@@ -1,6 +1,7 @@
 import { commands, Disposable, window, workspace } from 'vscode';
-import { findingsOf, isAnyReachable } from '../../engine/report.ts';
+import { isAnyReachable } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
+import { listGrades } from '../../report/grade.ts';
 import type { App } from '../app.ts';
 import { setContext } from '../ui/context-keys.ts';
 import { registerMemberDocuments } from '../members/member-documents.ts';
@@ -20,8 +21,16 @@ export function registerViews(app: App): Disposable {
 	);
 }
 
+let mainTree: ClusterTree | undefined;
+
+/** The tree of the Clusters view. */
+export function findClusterTree(): ClusterTree | undefined {
+	return mainTree;
+}
+
 function registerClusters(app: App): Disposable {
 	const all = new ClusterTree(app, 'all');
+	mainTree = all;
 	const kubernetes = new ClusterTree(app, 'kubernetes');
 	return Disposable.from(
 		all.showIn(window.createTreeView('quorum.clusters', { treeDataProvider: all, showCollapseAll: true })),
@@ -41,6 +50,7 @@ function registerClusters(app: App): Disposable {
 function registerDataDirectories({ dataDirectories }: App): Disposable {
 	const roots = async () => dataDirectories.paths.map((await import('./data-directory-node.ts')).dataDirectoryNode);
 	const tree = new Tree(roots, [dataDirectories.onDidChange]);
+	dataDirectories.onDidChange(() => setContext('quorum.hasDataDirectory', dataDirectories.paths.length > 0));
 	return window.createTreeView('quorum.dataDirectory', { treeDataProvider: tree, showCollapseAll: true });
 }
 
@@ -74,7 +84,7 @@ function registerFindings(app: App): Disposable {
 			// Unlike the tree of clusters, this one is redrawn without a request.
 			tree.update(undefined, 20_000).catch(error => app.log.bug(error));
 		}
-		const found = clusters.runs().flatMap(({ report }) => findingsOf(report));
+		const found = clusters.runs().flatMap(({ report }) => listGrades(report));
 		const [only, ...others] = clusters.runs();
 		const age = only && others.length === 0 ? ageOf(only.source.key) : '';
 		const counts = [countsInWords(found), age].filter(part => part !== '').join(', ');

@@ -4,6 +4,7 @@ export type ContextKey =
 	| 'quorum.connectionCount'
 	| 'quorum.contextCount'
 	| 'quorum.hasInterruptedPlan'
+	| 'quorum.hasDataDirectory'
 	| 'quorum.runState'
 	| 'quorum.isFiltered';
 

@@ -1,6 +1,7 @@
 import type { Severity } from '../../model/finding.ts';
-import { findingsOf, isAnyReachable, isMostlyUnknown, type Report } from '../../engine/report.ts';
+import { isAnyReachable, isMostlyUnknown, type Report } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
+import { listGrades } from '../../report/grade.ts';
 
 /** `2 errors, 1 warning`; omits zero counts. */
 export function countsInWords(counted: readonly { readonly severity: Severity }[]): string {
@@ -25,7 +26,7 @@ export function isUnreached(report: Report): boolean {
 }
 
 export function foundInWords(report: Report): string {
-	const counts = countsInWords(findingsOf(report));
+	const counts = countsInWords(listGrades(report));
 	if (report.verdicts.length === 0) {
 		return t('no checks ran');
 	}

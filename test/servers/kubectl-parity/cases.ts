@@ -1,6 +1,6 @@
 /**
  * Kubeconfigs and environments. `reaches` is the server and identity for kubectl, or `fails`. `quorum` is set only where
- * Quorum differs on purpose; docs/connect.md lists these. `says` matches what Quorum prints, and `rows` is the sidebar.
+ * Quorum differs on purpose; docs/compatibility.md lists these. `says` matches what Quorum prints, and `rows` is the sidebar.
  */
 import { hosts } from './stage.ts';
 

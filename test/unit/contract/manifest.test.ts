@@ -52,9 +52,9 @@ describe('The manifest', () => {
 
 	const hidden = contributes.menus['commandPalette']?.filter(({ when }) => when === 'false') ?? [];
 
-	it('keeps the commands that 0.1.0 had in the palette', () => {
-		const released = `addConnection browseKeys diagnoseCluster diagnoseEtcd exportReport migrateKubeadm openBackup
-			openDataDirectory openEtcdDatabase openSample operateCluster recoverCluster resumePlan saveSnapshot showFinding
+	it('keeps the tasks that 0.1.0 had in the palette', () => {
+		const released = `addConnection browseKeys diagnoseEtcd exportReport migrateKubeadm open
+			openSample operateCluster recoverCluster resumePlan saveSnapshot showFinding
 			showReport`.split(/\s+/);
 		assert.deepEqual(
 			hidden.filter(({ command }) => released.some(name => command === `quorum.${name}`)),
@@ -101,7 +101,10 @@ describe('The manifest', () => {
 	});
 
 	it('uses exactly the context keys of the code', () => {
-		const keys = named(whens.join('\n'), /(?:^|(?<!==)[\s!(])(quorum\.\w+)/g).filter(key => !views.includes(key));
+		const ofViews = Object.values(contributes.views).flatMap(each => each.map(({ when = '' }) => when));
+		const keys = named([...whens, ...ofViews].join('\n'), /(?:^|(?<!==)[\s!(])(quorum\.\w+)/g).filter(
+			key => !views.includes(key),
+		);
 		const set = named(sources.join('\n'), /setContext\('(quorum\.\w+)'/g);
 		assert.deepEqual(keys, set);
 	});
@@ -133,9 +136,8 @@ describe('The manifest', () => {
 		assert.deepEqual(missing, []);
 	});
 
-	it('has a walkthrough of at most six steps, the last of which needs no cluster', () => {
-		const steps = contributes.walkthroughs.flatMap(each => each.steps);
-		assert.ok(steps.length <= 6);
-		assert.deepEqual(steps.at(-1)?.completionEvents, ['onCommand:quorum.openSample']);
+	it('has a walkthrough that begins with the three main tasks and the sample', () => {
+		const ids = contributes.walkthroughs.flatMap(each => each.steps).map(({ id }) => id);
+		assert.deepEqual(ids.slice(0, 4), ['browse', 'diagnose', 'kubeadm', 'sample']);
 	});
 });

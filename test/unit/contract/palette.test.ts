@@ -28,9 +28,9 @@ const states = {
 };
 
 const tasks = [
-	['defrag', '碎片整理', 'defragmentEtcd'],
-	['compact', '压缩', 'compactEtcd'],
-	['alarm', '告警', 'disarmAlarm'],
+	['defrag', '碎片整理', 'freeSpace'],
+	['compact', '压缩', 'freeSpace'],
+	['alarm', '告警', 'freeSpace'],
 	['nospace', 'NOSPACE', 'freeSpace'],
 	['quota', '配额', 'freeSpace'],
 	['member', '成员', 'addEtcdMember'],

@@ -14,7 +14,7 @@ describe('The short label of a member', () => {
 
 	it('keeps the part in which long names differ', () => {
 		assert.deepEqual(labels('prod-eu1-control-plane-1', 'prod-eu1-control-plane-12'), ['…plane-1', '…plane-12']);
-		assert.deepEqual(labels('ip-10-0-1-7.ec2.internal', 'ip-10-0-2-7.ec2.internal'), ['…0-1…', '…0-2…']);
+		assert.deepEqual(labels('ip-10-0-1-7.ec2.internal', 'ip-10-0-2-7.ec2.internal'), ['ip-10-0-1…', 'ip-10-0-2…']);
 		assert.deepEqual(labels('kind-control-plane', 'kind-control-plane2'), ['…control-plane', '…control-plane2']);
 	});
 });

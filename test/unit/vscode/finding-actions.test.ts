@@ -58,7 +58,10 @@ describe('The actions', () => {
 				.slice(0, 2)
 				.map(({ title }) => title);
 		assert.deepEqual(firstTwo(cause), ['Check the Nodes…', 'Recover from Quorum Loss…']);
-		assert.deepEqual(firstTwo({ ...cause, cause: 'etcd/defragmentation' }), ['Check the Nodes…', 'Explain']);
+		assert.deepEqual(firstTwo({ ...cause, cause: 'etcd/defragmentation' }), [
+			'Check the Nodes…',
+			'Investigate in Chat',
+		]);
 	});
 });
 

@@ -62,9 +62,9 @@ describe('The section of nodes', () => {
 		const section = makeNodeSection(see({ nodes }));
 		assert.equal(line(section), 'error Nodes | 3/5 · 1 with problems');
 		assert.deepEqual(linesBelow(section), [
-			'error not reporting | w-4 · v1.36.3',
-			'error NotReady | w-5 · v1.36.3',
-			'warning DiskPressure | w-3 · v1.36.3',
+			'error w-4 | not reporting · v1.36.3',
+			'error w-5 | NotReady · v1.36.3',
+			'warning w-3 | DiskPressure · v1.36.3',
 			'healthy w-2 | ready · v1.36.3',
 			'healthy w-10 | ready · v1.36.3',
 		]);
@@ -104,7 +104,7 @@ describe('The section of nodes', () => {
 describe('The section of workloads', () => {
 	const healthy = [replicaOf('cart', 'a'), replicaOf('cart', 'b')];
 
-	it('groups failing pods by owner, with the reason as the label', async () => {
+	it('groups failing pods by owner, with the name first', async () => {
 		const pods = [
 			...healthy,
 			...controlPlaneOf('cp-1'),
@@ -116,11 +116,11 @@ describe('The section of workloads', () => {
 		assert.equal(line(section), 'error Workloads | 2 failing');
 		const [checkout, search] = listChildren(section);
 		assert.deepEqual([checkout, search].map(line), [
-			'error CrashLoopBackOff | checkout · shop · 1/2 · Deployment',
-			'error ImagePullBackOff | search · shop · 0/1 · Deployment',
+			'error checkout | CrashLoopBackOff · shop · 1/2 · Deployment',
+			'error search | ImagePullBackOff · shop · 0/1 · Deployment',
 		]);
 		assert.deepEqual(linesBelow(checkout), [
-			'error CrashLoopBackOff | checkout-665b9d7fb-b · w-1 · 7 restarts',
+			'error checkout-665b9d7fb-b | CrashLoopBackOff · w-1 · 7 restarts',
 			'healthy checkout-665b9d7fb-a | w-1',
 		]);
 		assert.deepEqual([checkout.isOpen, checkout.object.kind], [true, 'Deployment']);
@@ -139,7 +139,7 @@ describe('The section of workloads', () => {
 		assert.deepEqual(
 			listChildren(section)
 				.toSorted((a, b) => a.id.localeCompare(b.id))
-				.map(({ label }) => label),
+				.map(({ description }) => description.split(' ')[0]),
 			['OOMKilled', 'NodeNotReady', 'Unschedulable', 'NotReady'],
 		);
 	});
@@ -148,7 +148,7 @@ describe('The section of workloads', () => {
 		const status = { conditions: conditionsAs({ ReplicaFailure: ['True', 'FailedCreate', 'exceeded quota'] }) };
 		const web = kubeObjectOf('apps/v1', 'Deployment', { name: 'web', namespace: 'shop' }, { status });
 		const section = await makeWorkloadSection(see({ pods: [], deployments: [web], statefulSets: [], daemonSets: [] }));
-		assert.deepEqual(linesBelow(section), ['error FailedCreate | web · shop · Deployment']);
+		assert.deepEqual(linesBelow(section), ['error web | FailedCreate · shop · Deployment']);
 	});
 
 	it('does not call a pod failing before a check does, and leaves out those that have ended', async () => {
@@ -171,7 +171,7 @@ describe('The section of workloads', () => {
 	it('shows few of the pods of one owner', async () => {
 		const pods = Array.from({ length: 300 }, (_, at) => replicaOf('web', at, at === 200 ? crashes() : {}));
 		const rows = listChildren(listChildren(await makeWorkloadSection(see({ pods })))[0]);
-		assert.deepEqual([rows.length, rows[0].label, rows.at(-1).label], [6, 'CrashLoopBackOff', '295 more']);
+		assert.deepEqual([rows.length, rows[0].label, rows.at(-1).label], [6, 'web-665b9d7fb-200', '295 more']);
 	});
 });
 
@@ -184,11 +184,19 @@ describe('The section of the control plane', () => {
 		assert.equal(line(makeControlPlaneSection(see({ nodes, pods }))), 'healthy Control plane | 9/9');
 	});
 
+	it('has the static pods of OpenShift', () => {
+		const namespace = 'openshift-kube-scheduler';
+		const meta = { annotations: { 'kubernetes.io/config.mirror': '1' } };
+		const objects = [podOf('scheduler-a', { namespace, meta }), podOf('guard', { namespace })];
+		const section = makeControlPlaneSection(readSeen({ facts: { pods: { served: true, objects } }, gaps: {} }));
+		assert.deepEqual(linesBelow(section), ['healthy scheduler | w-1']);
+	});
+
 	it('starts with the one that crashes', () => {
 		const crashed = [...without('kube-scheduler-cp-3'), staticPodOf('kube-scheduler', 'cp-3', crashes())];
 		const section = makeControlPlaneSection(see({ nodes, pods: crashed }));
 		assert.equal(line(section), 'error Control plane | 8/9');
-		assert.equal(linesBelow(section)[0], 'error CrashLoopBackOff | scheduler · cp-3 · 7 restarts');
+		assert.equal(linesBelow(section)[0], 'error scheduler | CrashLoopBackOff · cp-3 · 7 restarts');
 	});
 
 	it('also counts one that is missing', () => {
@@ -216,7 +224,7 @@ describe('The section of events', () => {
 		const section = await sectionOf({ pods, kubeEvents });
 		assert.deepEqual([section, ...listChildren(section)].map(line), [
 			'- Warning events | 1',
-			'warning Unhealthy | web · ×2 · 2m',
+			'- Unhealthy | web · ×2 · 2m',
 		]);
 	});
 

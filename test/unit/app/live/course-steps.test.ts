@@ -45,7 +45,7 @@ describe('The steps of NOSPACE', () => {
 		const watcher = begin();
 		assert.match(watcher.steps[0], /^\[ \] .*--quota-backend-bytes=2147483648/);
 		const { title, args } = mainButton(watcher);
-		assert.deepEqual([title, args], ['Raise Quota…', ['prod', 'raise-quota', undefined, large]]);
+		assert.deepEqual([title, args], ['Restart Members with 2 GiB…', ['prod', 'raise-quota', undefined, large]]);
 	});
 
 	it('are ticked off when the last member has its quota, although the cause is then another', () => {
@@ -62,7 +62,7 @@ describe('The steps of NOSPACE', () => {
 		watcher.see(etcdFacts(full([large, large, large], [])));
 		assert.match(
 			watcher.text,
-			/Recovered at .* Resolved Database fills its space quota .*2147483648.* Seen as done .* Disarm the alarm\. Seen as done/,
+			/Recovered at .* Resolved m1 \+2: Database fills its space quota .*2147483648.* Seen as done .* Disarm the alarm\. Seen as done/,
 		);
 	});
 

@@ -69,7 +69,7 @@ describe('The course of a cluster', () => {
 			const nodes = { ...facts.nodes, objects: facts.nodes.objects.map(node => ({ ...node, ...ready })) };
 			assert.match(
 				watcher.see({ ...withoutLists, nodes }).text,
-				/Resolved Kubelet has stopped reporting resolved at .* start it\. Seen as done/,
+				/Resolved cp3: Kubelet has stopped reporting resolved at .* start it\. Seen as done/,
 			);
 		});
 	});
@@ -82,7 +82,7 @@ describe('The course of a cluster', () => {
 				.wait(4 * minute)
 				.see(healthy);
 			assert.match(watcher.text, new RegExp(`^ Recovered at ${clock(watcher.at)} after 4 min `));
-			assert.match(watcher.text, /Resolved Members are not running resolved at/);
+			assert.match(watcher.text, /Resolved m1 \+1: Members are not running resolved at/);
 			assert.doesNotMatch(watcher.wait(16 * minute).text, /Recovered|Resolved/);
 			assert.match(watcher.text, /Outage: Reads and writes fail.*\(4 min\)/);
 		});

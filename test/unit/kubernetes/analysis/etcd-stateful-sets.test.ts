@@ -117,8 +117,8 @@ describe('etcd in a StatefulSet', () => {
 			listChildren(rows[0]).map(({ label, description }) => [label, description]),
 			[
 				['one-0', 'w-1'],
-				['CrashLoopBackOff', 'one-1 · w-1 · 7 restarts'],
-				['no pod', 'one-2'],
+				['one-1', 'CrashLoopBackOff · w-1 · 7 restarts'],
+				['one-2', 'no pod'],
 			],
 		);
 	});

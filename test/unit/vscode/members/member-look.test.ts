@@ -36,7 +36,7 @@ describe('The row of a member', () => {
 		assert.deepEqual(looksOf(stateOf({}, false)), ['old was leader', 'old follower', 'old follower']);
 	});
 
-	it('says how long it has not answered, and keeps its last values', () => {
+	it('says without a counter that it does not respond, and keeps its last values', () => {
 		const state = stateOf({}, true);
 		const [first, second, third] = state.members;
 		const silentSince = Date.now() - 2100;
@@ -47,8 +47,8 @@ describe('The row of a member', () => {
 			third,
 		];
 		const [hanging, dead] = listMemberRows({ ...state, members });
-		assert.match(`${hanging.mark} ${hanging.words[0]}`, /^warning no answer for \d s$/);
-		assert.match(`${dead.mark} ${dead.words.join()}`, /^error no answer for \d s,\d s ago: follower, 3\.6/);
+		assert.match(`${hanging.mark} ${hanging.words[0]}`, /^warning no response$/);
+		assert.match(`${dead.mark} ${dead.words.join()}`, /^error no response,before: follower, 3\.6/);
 	});
 
 	const pods = (...objects: ReturnType<typeof staticPodOf>[]) => ({ pods: { served: true, objects } });

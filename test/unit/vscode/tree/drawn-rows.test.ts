@@ -52,6 +52,11 @@ describe('An update of a tree', () => {
 		assert.deepEqual(await show(rowsOf('ready')), []);
 	});
 
+	it('redraws for a count, but not for seconds that pass', async () => {
+		const { show } = await draw(rowsOf('2/3 for 59.5 s'));
+		assert.deepEqual([await show(rowsOf('2/3 for 1.02 min')), await show(rowsOf('1/3 for 1.02 min'))], [[], ['b']]);
+	});
+
 	it('knows whether the view keeps replaced nodes, until all rows are drawn again', async () => {
 		const rows = rowsOf('ready');
 		const { drawn } = await draw(rows);

@@ -96,8 +96,8 @@ describe('Groups of findings', () => {
 		assert.deepEqual(
 			top.map(group => [group.label, extentOf(group), ids([...(group.groups ?? [])])]),
 			[
-				['full', '3 errors', ['full/error']],
-				['half', '3 warnings', ['half/warning']],
+				['full', '1 error, 2 info', ['full/error']],
+				['half', '1 warning, 2 info', ['half/warning']],
 			],
 		);
 		assert.deepEqual(ids(topGroups(runs.slice(1), 'severity', 'quota-near-limit')), ['error']);
@@ -112,7 +112,7 @@ describe('The badge', () => {
 		const all = groupFindings([old], 'severity', '');
 		assert.ok(ids(all).includes('info'));
 		assert.ok(urgentFindings([old]).every(({ severity }) => severity !== 'info'));
-		assert.equal(urgentFindings([run]).filter(({ check }) => check === 'etcd/quota-near-limit').length, 3);
+		assert.equal(urgentFindings([run]).length, 1);
 	});
 
 	it('does not count the findings of opened files', () => {

@@ -1,0 +1,58 @@
+import { t } from '../../base/localize.ts';
+import { explain } from '../../engine/explain.ts';
+import { findFirstTask } from '../../report/page/cards.ts';
+import type { PageAction } from '../../report/page/links.ts';
+import type { App } from '../app.ts';
+import type { Cluster, ClusterState } from '../clusters/cluster.ts';
+import { findNextRepair } from '../findings/card-actions.ts';
+import { placeLinkOf } from '../findings/finding-place.ts';
+import { findAccessAction } from '../kubernetes/etcd-access-part.ts';
+import { needsNodes, offersNodes } from '../nodes/unresponsive.ts';
+import { commandLink, pageCommands } from './command-link.ts';
+
+/** The buttons below the headline. The first is the main one: the fix, else the access that would tell more. */
+export function listPageActions(app: App, cluster: Cluster, state: ClusterState): PageAction[] {
+	const [main, ...others] = listNextSteps(app, cluster, state).filter(each => each !== false && each !== undefined);
+	return [
+		...(main ? [{ ...main, isMain: true }] : []),
+		...others,
+		...listOtherActions(app, cluster, state).filter(each => each !== false && each !== undefined),
+	];
+}
+
+type Offers = (PageAction | false | undefined)[];
+
+function listNextSteps(app: App, { key, access }: Cluster, state: ClusterState): Offers {
+	const { shown, diagnosis, facts, course } = state;
+	const action = (label: string, command: string): PageAction => ({ label, href: commandLink(command, key) });
+	const kind = access.kind === 'report' ? access.source.kind : access.kind;
+	const isFile = ['bundle', 'backup', 'recording', 'import'].includes(kind);
+	const task = shown && findFirstTask(explain(shown.report), course);
+	const hasReason =
+		task && 'cause' in task && task.certainty !== 'open' && task.anchor?.kind === 'flag' && task.impact !== 'writes';
+	const line = task && (isFile || hasReason) && placeLinkOf(shown, task);
+	const canDiagnose = access.kind === 'report' ? kind === 'statefulset' : !(kind === 'bundle' && diagnosis);
+	const diagnose = canDiagnose && action(diagnosis ? t('Diagnose Again') : t('Diagnose etcd'), pageCommands.diagnose);
+	const deeper =
+		access.kind === 'context' && (diagnosis ?? task) && findAccessAction(app.globalState, access.entry, facts);
+	const nodes = offersNodes(app, key) && action(t('Check the Nodes…'), pageCommands.checkNodes);
+	const isOnNode = task && needsNodes(shown, 'cause' in task ? task.findings : [task]);
+	return [
+		findNextRepair(state) ?? (line && { ...line, label: t('Go to the Line') }),
+		...(isOnNode ? [nodes, deeper] : [deeper, nodes]),
+		kind === 'nodes' ? action(t('Diagnose Again'), pageCommands.checkNodes) : diagnose,
+	];
+}
+
+function listOtherActions({ session }: App, { key, access: { kind } }: Cluster, state: ClusterState): Offers {
+	const { diagnosis, facts, isConnected, problem } = state;
+	const action = (label: string, command: string): PageAction => ({ label, href: commandLink(command, key) });
+	const isRunning = kind === 'connection' || kind === 'context';
+	return [
+		isRunning && (!isConnected || problem !== undefined) && action(t('Connect'), pageCommands.connect),
+		isRunning && facts.etcdAccess?.distribution !== 'managed' && action(t('Run Maintenance…'), pageCommands.maintain),
+		diagnosis?.report.refused && action(t('Copy Missing RBAC Role'), pageCommands.copyRole),
+		session.previous(key) && action(t('Compare with Previous'), pageCommands.compare),
+		diagnosis && !session.early(key) && action(t('Export Report…'), pageCommands.export),
+	];
+}
