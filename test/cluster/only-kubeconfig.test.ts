@@ -4,7 +4,7 @@ import { basename, delimiter, dirname, join } from 'node:path';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
 import { MiB } from '../../src/base/bytes.ts';
 import { buttonOfPlan, planOf, pressInPlan } from '../e2e/plan.ts';
-import { assertAccessible, startWindow } from '../e2e/workbench.ts';
+import { assertAccessible, runAndPick, photographInBothThemes, startWindow } from '../e2e/workbench.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { quorum } from '../support/command-line.ts';
 import { until } from '../support/operations.ts';
@@ -114,18 +114,9 @@ describe('An administrator with only admin.conf, who reaches only the API server
 			{ width: 1400, height: 900 },
 		);
 		window = opened;
-		const photograph = async (step: string) => {
-			for (let count = 0; count < 2; count++) {
-				const isDark = (await opened.page.locator('.monaco-workbench.vs-dark').count()) > 0;
-				await opened.screenshot(`only-kubeconfig-${step}-${isDark ? 'dark' : 'light'}`);
-				await opened.runCommand('Preferences: Toggle between Light/Dark Themes');
-				await opened.page.locator(`.monaco-workbench.${isDark ? 'vs' : 'vs-dark'}`).waitFor();
-				await opened.page.waitForTimeout(500);
-			}
-		};
+		const photograph = (step: string) => photographInBothThemes(opened, `only-kubeconfig-${step}`);
 		try {
-			await opened.runCommand('Quorum: Defragment etcd');
-			await opened.page.locator('.quick-input-list .monaco-list-row', { hasText: 'kubernetes-admin@lab' }).click();
+			await runAndPick(opened, 'Quorum: Run Maintenance', 'kubernetes-admin@lab', 'Defragment all members');
 			for (const [step, button] of [
 				['consent', 'Allow for This Plan'],
 				['unlock', 'Unlock for This Plan'],

@@ -24,13 +24,16 @@ export const cluster = {
 	],
 
 	/** Creates the cluster that all test files share; deletes an earlier one. Each test leaves it healthy. */
-	start(): Promise<unknown> {
+	start(quotaBytes?: number): Promise<unknown> {
 		started ??= run(script, ['down']).then(() =>
-			run(script, ['up'], { env: { ...process.env, NODE: process.execPath } }),
+			run(script, ['up'], { env: { ...process.env, NODE: process.execPath, QUOTA_BYTES: String(quotaBytes ?? '') } }),
 		);
 		return started;
 	},
-	stop: () => run(script, ['down']),
+	stop() {
+		started = undefined;
+		return run(script, ['down']);
+	},
 	halt: (node: NodeName) => run(script, ['halt', node]),
 	boot: (node: NodeName) => run(script, ['boot', node]),
 

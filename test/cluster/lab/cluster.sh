@@ -96,6 +96,8 @@ up() {
 		local log=$DIR/$n/kubeadm.log checks=SystemVerification,NumCPU,Mem,Swap,FileContent--proc-sys-net-ipv4-ip_forward
 		if [ $n = cp1 ]; then
 			on cp1 tee /root/kubeadm.yaml <"$here/kubeadm.yaml" >/dev/null
+			[ -z "${QUOTA_BYTES:-}" ] ||
+				on cp1 sed -i "s/^  local:$/&\\n    extraArgs: [{ name: quota-backend-bytes, value: '$QUOTA_BYTES' }]/" /root/kubeadm.yaml
 			set -- init --config /root/kubeadm.yaml --upload-certs
 		else
 			set -- $(on cp1 kubeadm token create --print-join-command --certificate-key "$(printf '%064d' 1)" 2>/dev/null)
