@@ -12,10 +12,10 @@ export function listCardActions(run: SessionRun, about: Parameters<typeof action
 	return actionsOf(run, about).map(toCardAction);
 }
 
-/** The plan or the change of files that does the next step of the first card, while the state is live. */
+/** The plan that does the next step of the first card, while the state is live. */
 export function findNextRepair({ run, health, course }: ClusterState): CardAction | undefined {
 	const task = run && health.isLive ? findFirstTask(explain(run.report), course) : undefined;
-	const repair = run && task && actionsOf(run, task).find(({ isMain }) => isMain);
+	const repair = run && task && actionsOf(run, task).find(({ command }) => command === pageCommands.fix);
 	return repair && toCardAction(repair);
 }
 
