@@ -160,7 +160,7 @@ describe('The package', () => {
 		await webviewOf(window)
 			.locator('header', { hasText: /checks passed: \d+/ })
 			.waitFor();
-		await rowOf(window, 'Member is not reachable').waitFor();
+		await rowOf(window, /^m1: /).waitFor();
 		assert.match(await rowOf(window, /^m0/).innerText(), /leader|follower/);
 		await window.screenshot('installed');
 	});
