@@ -59,7 +59,7 @@ async function open(
 	if (recording !== undefined) {
 		const { replayFile } = await import('../app/runs/replay.ts');
 		const { collected } = await replayFile(recording, { settings: host.settings, only: [] });
-		return answer({ ...about, facts: collected.facts });
+		return answer({ ...about, ...collected });
 	}
 	const [{ openSaved }, { findCollectionTime }, { BundleCluster }] = await Promise.all([
 		import('../saved/node/open-saved.ts'),
@@ -84,18 +84,18 @@ export async function askForTarget(question: string, host: ToolHost): Promise<Ex
 	return new ExpectedError(t('{0} Contexts: {1}. Connections: {2}.', question, list(contexts), list(connections)));
 }
 
-/** Adds the lists that the facts lack. `missing` says why one could not be read. */
+/** Reads the lists that the facts lack, or have only in part. `missing` says why one is still not whole. */
 export async function readLists(
-	{ facts, objects }: Evidence,
+	{ facts, gaps = {}, objects }: Evidence,
 	names: readonly ResourceName[],
 	signal: AbortSignal,
 ): Promise<{ readonly facts: Partial<Facts>; readonly missing: string[] }> {
 	const missing: string[] = [];
 	const all = { now: Date.now(), ...facts };
-	for (const name of names.filter(each => !facts[each])) {
+	for (const name of names.filter(each => !facts[each] || gaps[each] !== undefined)) {
 		try {
 			if (!objects) {
-				throw new ExpectedError(t('This data was not collected.'));
+				throw new ExpectedError(gaps[name] ?? t('This data was not collected.'));
 			}
 			all[name] = await objects.lists.all(kubernetesResources[name], signal);
 		} catch (error) {

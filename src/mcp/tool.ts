@@ -2,6 +2,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isObject } from '../base/shapes.ts';
 import type { CheckSettings } from '../engine/check.ts';
+import type { Collected } from '../engine/collect.ts';
 import type { Report } from '../engine/diagnose.ts';
 import type { OpenCluster, ReadableCluster } from '../kubernetes/client/open-cluster.ts';
 import type { Facts } from '../model/facts.ts';
@@ -44,6 +45,7 @@ export interface Evidence {
 	readonly name: string;
 	/** Those of a run. A cluster that was just opened has none. */
 	readonly facts: Partial<Facts>;
+	readonly gaps?: Collected['gaps'];
 	readonly live?: OpenCluster | undefined;
 	/** The objects of a running cluster, a bundle or a backup. */
 	readonly objects?: ReadableCluster | undefined;

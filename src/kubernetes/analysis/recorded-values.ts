@@ -53,7 +53,7 @@ function isListing(fact: unknown): fact is Listing {
 	return isObject(fact) && Array.isArray(fact['objects']);
 }
 
-function recordedObject(object: KubeObject): unknown {
+export function recordedObject(object: KubeObject): KubeObject {
 	const isComponent = staticComponents.some(each => each === componentOf(object)) || etcdPodsIn([object]).length > 0;
 	const textAt = (text: string, path: readonly string[]): string => {
 		const [field = '', parent = ''] = path.toReversed();
@@ -73,7 +73,8 @@ function recordedObject(object: KubeObject): unknown {
 		}
 		return typeof value === 'string' ? textAt(value, path) : value;
 	};
-	return copy(object, []);
+	// Safe because only strings are replaced, by strings.
+	return copy(object, []) as KubeObject;
 }
 
 /** `path` has no indexes of lists. */

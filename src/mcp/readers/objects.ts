@@ -2,13 +2,14 @@ import { readKinds } from '../../app/browse/kinds.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { lineCleaner } from '../../base/secrets.ts';
-import { withoutSecrets } from '../../engine/redact.ts';
+import { recordedObject } from '../../kubernetes/analysis/recorded-values.ts';
+import { removeSecrets } from '../../kubernetes/client/held-objects.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import type { Facts } from '../../model/facts.ts';
 import { kubernetesResources, resourceInWords, type ResourceName } from '../../model/kubernetes-resources.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import type { Answer } from '../bounded.ts';
-import { contains, isSystemNamespace } from '../evidence.ts';
+import { contains } from '../evidence.ts';
 import type { Evidence } from '../tool.ts';
 
 interface Query {
@@ -85,15 +86,18 @@ function listRecorded(facts: Partial<Facts>): Source[] {
 	});
 }
 
-/** The ConfigMap of an application can hold anything, so it keeps only its keys. */
+/** The ConfigMaps with settings of the cluster itself. Any other can hold a password, also in `kube-system`. */
+const settingsMaps =
+	/^(?:kube-system\/(?:kubeadm-config|kubelet-config|kube-proxy|coredns)|kube-(?:system|flannel)\/kube-flannel-cfg)$/;
+
+/** An object keeps the same texts as in a recording, because a secret has no reliable name or format. */
 function redact(object: KubeObject | undefined): unknown {
 	if (!object) {
 		throw new ExpectedError(t('This object no longer exists.'));
 	}
-	const { binaryData: _binary, data, ...rest } = object;
-	const isPrivate = object.kind === 'ConfigMap' && !isSystemNamespace(object.metadata.namespace);
-	const shown = isPrivate ? { ...rest, dataKeys: Object.keys(data ?? {}) } : { ...rest, ...(data && { data }) };
-	return withoutSecrets({ facts: { pods: { served: true, objects: [shown] } }, gaps: {} }).facts.pods?.objects[0];
+	const { kind, metadata, data } = object;
+	const hasSettings = kind === 'ConfigMap' && settingsMaps.test(`${metadata.namespace}/${metadata.name}`);
+	return removeSecrets({ ...recordedObject(object), ...(hasSettings && data && { data }) });
 }
 
 function listMachines(facts: Partial<Facts>): Source[] {

@@ -42,6 +42,7 @@ export function createEvidenceHost(
 				key,
 				name,
 				facts,
+				gaps: run.collected.gaps,
 				live,
 				report: run.report,
 				objects: live ?? (bundle ?? backups.find(key))?.opened(),

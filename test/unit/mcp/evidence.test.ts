@@ -24,6 +24,12 @@ describe('The evidence for an assistant', () => {
 				metadata: { name: 'owner', namespace: 'shop', uid: '1' },
 				data: { card: 'private words' },
 			},
+			...['cloud', 'coredns'].map(name => ({
+				apiVersion: 'v1',
+				kind: 'ConfigMap',
+				metadata: { name, namespace: 'kube-system', uid: name, annotations: { login: 'private words' } },
+				data: { file: `settings of ${name}` },
+			})),
 		];
 		writeFileSync(
 			join(bundle, 'namespaces/shop/core/configmaps.yaml'),
@@ -70,9 +76,23 @@ describe('The evidence for an assistant', () => {
 		assert.deepEqual((await call('read_objects', { bundle, kind: 'Policy', name: 'gold' })).object.spec, { tier: 1 });
 		assert.deepEqual((await call('read_objects', { bundle, kind: 'nodes', name: 'w-' })).names, ['w-1', 'w-2']);
 		const { object } = await call('read_objects', { bundle, kind: 'ConfigMap', name: 'shop/owner' });
-		assert.deepEqual([object.dataKeys, object.data], [['card'], undefined]);
+		assert.deepEqual(object.data, { card: '(removed)' });
 		await assert.rejects(call('read_objects', { recording, kind: 'SECRETS' }), /never read Secrets/);
 		assert.doesNotMatch((await call('read_objects', { recording })).kinds.join(), /secret/i);
+	});
+
+	it('has no free text of an object, except for the settings of the cluster', async () => {
+		const read = async name => (await call('read_objects', { bundle, kind: 'ConfigMap', name })).object;
+		assert.doesNotMatch(JSON.stringify(await read('cloud')), /private words|settings of/);
+		const { data, metadata } = await read('coredns');
+		assert.deepEqual([data, metadata.annotations], [{ file: 'settings of coredns' }, { login: '(removed)' }]);
+	});
+
+	it('says why a list is not whole', async () => {
+		const partial = join(dir, 'partial.json');
+		const run = JSON.parse(readFileSync(recording, 'utf8'));
+		writeFileSync(partial, JSON.stringify({ ...run, gaps: { kubeEvents: 'Still loading.' } }));
+		assert.deepEqual((await call('read_events', { recording: partial })).missing, ['kubeEvents: Still loading.']);
 	});
 
 	it('has the files of hosts, and their logs only through the tool for logs', async () => {
