@@ -9,6 +9,8 @@ export interface Source {
 	readonly name: string;
 	readonly kind: 'connection' | 'recording' | 'import' | 'bundle' | 'kubernetes' | 'nodes' | 'statefulset';
 	readonly skipVerify: boolean;
+	/** The sample has charts of its one diagnosis, as a cluster that was just connected has. */
+	readonly isCharted?: boolean;
 }
 
 export interface SessionRun extends Run {

@@ -162,7 +162,7 @@ describe('A context that is only expanded @release', function () {
 		await toggle(/^Workloads/);
 		await toggle(/^Nodes/);
 		const reasons = [/^worker-2not reporting/, /^checkoutCrashLoopBackOff · shop/, /^search-665.*ImagePullBackOff/];
-		for (const text of [...reasons, /^BackOffcheckout/]) await assertReadable(text);
+		for (const text of [...reasons, /^checkoutBackOff/]) await assertReadable(text);
 		assert.equal(await inView('Findings', /^shop\/checkout crashes/).getAttribute('aria-expanded'), null);
 		await shoot('3-reasons');
 	});
@@ -217,6 +217,18 @@ describe('A context that is only expanded @release', function () {
 		await row(/^stock/).waitFor();
 		await row(/^ConfigMaps2/).waitFor();
 		await shoot('5-namespaces');
+	});
+
+	it('keeps a pinned object at the top of the next search', async () => {
+		const first = window.page.locator('.quick-input-list .monaco-list-row[data-index="0"]', { hasText: 'stock' });
+		await window.runCommand('Quorum: Go to Object');
+		await window.page.getByPlaceholder('Type a part of a name').fill('stock');
+		await first.getByLabel('Pin', { exact: true }).click();
+		await first.getByLabel('Unpin').waitFor();
+		await window.page.keyboard.press('Escape');
+		await window.runCommand('Quorum: Go to Object');
+		await first.getByLabel('Unpin').waitFor();
+		await window.page.keyboard.press('Escape');
 	});
 
 	it('has the same rows in a backup', async () => {

@@ -69,7 +69,7 @@ describe('A window with a support bundle @release', () => {
 		await window.screenshot('bundle');
 		await window.page.locator('.pane-header', { hasText: 'Findings' }).click();
 		await foldRow(rowOf(window, /^Warning events/), 'open');
-		await rowOf(window, /^BackOff.* 2m$/).waitFor();
+		await rowOf(window, /^web.*BackOff · .* 2m$/).waitFor();
 	});
 
 	it('offers nothing that connects or changes', async () => {

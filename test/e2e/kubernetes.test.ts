@@ -182,8 +182,9 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	it('groups and filters events', async function () {
 		this.timeout(120_000);
 		await cluster?.createAll([eventOf('web-1', 'BackOff'), eventOf('web-2', 'Unhealthy')]);
-		await fold(/^Warning events2/, 'open');
-		await rowOf(window, /^BackOffweb-1 · ×4/).waitFor({ timeout: 60_000 });
+		// The API server can add a warning of its own.
+		await fold(/^Warning events[2-9]/, 'open');
+		await rowOf(window, /^web-1BackOff · ×4/).waitFor({ timeout: 60_000 });
 		const section = await untilAtRest(rowOf(window, /^Warning events/));
 		await section.hover();
 		await section.locator('.action-label[aria-label^="Filter Events"]').click();
@@ -192,8 +193,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await input.fill('severity:warning reason:Unhealthy');
 		await input.press('Enter');
 		await rowOf(window, /^Events.*severity:warning reason:Unhealthy/s).waitFor({ timeout: 60_000 });
-		await rowOf(window, /^BackOff/).waitFor({ state: 'detached', timeout: 60_000 });
-		await rowOf(window, /^Unhealthy.*×4/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^web-1BackOff/).waitFor({ state: 'detached', timeout: 60_000 });
+		await rowOf(window, /^web-2Unhealthy.*×4/s).waitFor({ timeout: 60_000 });
 		await window.screenshot('kubernetes-events');
 	});
 

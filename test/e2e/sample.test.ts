@@ -122,6 +122,7 @@ describe('A window of a new user @release', () => {
 		await rowOf(window, 'sample').waitFor();
 		await report.locator('header a.main', { hasText: 'Go to the Line' }).waitFor();
 		await report.getByText('quorum member promote cp-3').waitFor();
+		await report.locator('#chart-size canvas').waitFor();
 		await window.screenshot('sample');
 		await window.runCommand('View: Close All Editors');
 	});

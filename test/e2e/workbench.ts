@@ -45,21 +45,15 @@ export async function openFile({ page }: BrowserWindow, name: string): Promise<v
 	}
 }
 
-/**
- * Opens the menu of the lightbulb at the cursor, and returns its actions once one has this text. Retries because VS Code asks again
- * 250 ms after a change of the cursor or a marker, and drops the request for the menu if that is still waiting.
- */
+/** Opens the menu of the lightbulb at the cursor with one press, and returns its actions. */
 export async function openLightbulb({ page }: BrowserWindow, text: string): Promise<Locator> {
 	const actions = page.locator('.action-widget .monaco-list-row.action');
-	for (const deadline = Date.now() + 50_000; ; await page.keyboard.press('Escape')) {
-		await page.keyboard.press('Control+.');
-		try {
-			await actions.filter({ hasText: text }).first().waitFor({ timeout: 2000 });
-			return actions;
-		} catch (error) {
-			if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
-		}
-	}
+	// VS Code asks for the actions 250 ms after the cursor has moved, and drops a request for the menu that is still waiting.
+	await page.waitForTimeout(1000);
+	await page.locator('.editor-instance [class*="codicon-"][class*="light"][class*="bulb"]:visible').first().waitFor();
+	await page.keyboard.press('Control+.');
+	await actions.filter({ hasText: text }).first().waitFor();
+	return actions;
 }
 
 const timedChecks = [
@@ -176,24 +170,27 @@ export async function widenSideBar({ page }: BrowserWindow, width: number): Prom
  * Opens the context menu of a file or folder in the explorer and points at an action, which Enter then runs. Retries because a
  * menu ignores clicks while it opens, and lacks the actions of the extension while that is loading.
  */
-export function pointInExplorerMenu(window: BrowserWindow, name: string, action: string): Promise<void> {
+export async function pointInExplorerMenu(window: BrowserWindow, name: string, action: string): Promise<void> {
 	const rows = window.page.locator('.explorer-folders-view .monaco-list-row');
-	return pointInMenu(window, rows.filter({ hasText: new RegExp(`^${name}$`) }), action);
-}
-
-/** The same for any row. */
-export async function pointInMenu({ page }: BrowserWindow, row: Locator, action: string): Promise<void> {
-	const item = page.locator('.context-view .action-label', { hasText: action });
-	await untilAtRest(row);
-	for (const deadline = Date.now() + 40_000; ; await page.keyboard.press('Escape')) {
-		await row.click({ button: 'right' });
+	for (const deadline = Date.now() + 40_000; ; await window.page.keyboard.press('Escape')) {
 		try {
-			await item.hover({ timeout: 2000 });
-			return;
+			return await pointInMenu(window, rows.filter({ hasText: new RegExp(`^${name}$`) }), action, 2000);
 		} catch (error) {
 			if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
 		}
 	}
+}
+
+/** The same for a row of the extension, with one click. */
+export async function pointInMenu(
+	{ page }: BrowserWindow,
+	row: Locator,
+	action: string,
+	timeout = 30_000,
+): Promise<void> {
+	await untilAtRest(row);
+	await row.click({ button: 'right' });
+	await page.locator('.context-view .action-label', { hasText: action }).hover({ timeout });
 }
 
 /** Saves `NAME-light.png` and `NAME-dark.png`. */

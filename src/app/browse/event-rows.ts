@@ -68,8 +68,8 @@ function makeEventRow(group: EventGroup, links: readonly EventLink[], now: numbe
 	const count = `${group.isLowerBound ? '≥' : '×'}${group.count}`;
 	return {
 		id: group.key,
-		label: group.reason,
-		description: joinWords(about?.name, count, ageInMinutes(now - group.last)),
+		label: about?.name ?? group.reason,
+		description: joinWords(about && group.reason, count, ageInMinutes(now - group.last)),
 		details: [
 			withoutSecretsIn(group.message),
 			joinWords(about && objectLabel(about), ...group.nodes, ages.join(' – ')),

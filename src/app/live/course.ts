@@ -176,12 +176,14 @@ function findRecovery(
 	if (last && !isAftermath && !troubles.some(harms)) {
 		return { start: last.start, end: last.end };
 	}
-	const errors = findingsOf(report)
-		.filter(finding => gradeFinding(report, finding) === 'error')
-		.map(signKey);
-	const isOvertaken =
-		isShown && troubles.some(({ start, signs }) => start.at > recovery.end.at && errors.some(key => signs.has(key)));
-	return isShown && !isOvertaken ? recovery : undefined;
+	if (!isShown) {
+		return undefined;
+	}
+	const later = troubles.filter(({ start }) => start.at > recovery.end.at);
+	const isOvertaken = findingsOf(report).some(
+		finding => later.some(({ signs }) => signs.has(signKey(finding))) && gradeFinding(report, finding) === 'error',
+	);
+	return isOvertaken ? undefined : recovery;
 }
 
 /** Equal for two courses that views show in the same way. */

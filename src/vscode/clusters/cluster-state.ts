@@ -5,10 +5,12 @@ import type { Sighting } from '../../app/live/sighting.ts';
 import { appendTrends } from '../../app/live/trends.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { memoize } from '../../base/memoize.ts';
+import type { Collected } from '../../engine/collect.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
 import { findingKey } from '../../model/finding.ts';
 import { watchedNames } from '../../model/kubernetes-resources.ts';
 import { sameUrl } from '../../model/members.ts';
+import type { Trends } from '../../model/trends.ts';
 import { healthOf } from '../../report/health.ts';
 import { describeLapse } from '../../report/live-member.ts';
 import type { SessionRun } from '../session.ts';
@@ -48,13 +50,15 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 		run: diagnosis || report.verdicts.some(({ verdict }) => verdict.kind === 'failed') ? shown : undefined,
 		shown,
 		course,
-		trends,
+		trends: shown.source.isCharted ? chartWindow(collected, report.takenAt) : trends,
 		isDiagnosing,
 		isConnected,
 		isConnecting,
 		problem,
 	};
 }
+
+const chartWindow = memoize((fresh: Collected, at: number): Trends => appendTrends(undefined, { fresh, at }));
 
 /** Adds a poll or a diagnosis to what is remembered of earlier ones. */
 export function remember({ course, trends }: Knowledge, seen: Sighting): Pick<Knowledge, 'course' | 'trends'> {

@@ -19,6 +19,6 @@ export async function openSample(app: App): Promise<Report> {
 			true,
 		),
 	]);
-	const about = { key: 'recording:sample', name: t('sample'), kind: 'recording' } as const;
+	const about = { key: 'recording:sample', name: t('sample'), kind: 'recording', isCharted: true } as const;
 	return openRun(app, about, { kind: 'recording', text }, await parseManifests(manifests));
 }

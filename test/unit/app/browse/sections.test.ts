@@ -220,16 +220,16 @@ describe('The section of events', () => {
 	const sectionOf = async (lists, filter = '', kept = []) =>
 		makeEventSection(await groupShownEvents(see(lists), filter, kept, now), [], now);
 
-	it('has the warnings by owner, with the reason and then the name', async () => {
+	it('has the warnings by owner, with the name and then the reason', async () => {
 		const section = await sectionOf({ pods, kubeEvents });
 		assert.deepEqual([section, ...listChildren(section)].map(line), [
 			'- Warning events | 1',
-			'- Unhealthy | web · ×2 · 2m',
+			'- web | Unhealthy · ×2 · 2m',
 		]);
 	});
 
 	it('finds the others with a filter, and stays if that matches none', async () => {
-		assert.deepEqual(linesBelow(await sectionOf({ pods, kubeEvents }, 'reason:Pulled')), ['- Pulled | web · ×1 · 2m']);
+		assert.deepEqual(linesBelow(await sectionOf({ pods, kubeEvents }, 'reason:Pulled')), ['- web | Pulled · ×1 · 2m']);
 		assert.equal(line(await sectionOf({ pods, kubeEvents }, 'nothing')), '- Events | 0 · nothing');
 	});
 
