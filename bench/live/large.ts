@@ -85,7 +85,8 @@ observer.observe(document.querySelector('.quick-input-list'), { childList: true,
 			times.push(Number(await page.evaluate('typed.shownAt - typed.at')));
 		}
 		await input.press('Escape');
-		return times.sort((a, b) => a - b);
+		// A key that leaves the list as it is has no time.
+		return times.filter(ms => ms > 0).sort((a, b) => a - b);
 	};
 	await window.runCommand('Quorum: Go to Object');
 	await page.locator('.quick-input-title', { hasText: /of \d{5,} objects/ }).waitFor({ timeout: 120_000 });
@@ -96,7 +97,7 @@ observer.observe(document.querySelector('.quick-input-list'), { childList: true,
 	await page.keyboard.press('F1');
 	const palette = await timeKeys('view togg');
 	const describe = (times: readonly number[]) =>
-		`median ${times[4]?.toFixed(0)} ms, worst ${times.at(-1)?.toFixed(0)} ms`;
+		`median ${times[Math.floor(times.length / 2)]?.toFixed(0)} ms, worst ${times.at(-1)?.toFixed(0)} ms`;
 	console.log(
 		`Go to Object (${title}): ${describe(own)} after a key (goal: 100 ms); command palette: ${describe(palette)}`,
 	);

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { Client } from '@modelcontextprotocol/sdk/client/index.js';
+import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import type { Locator } from 'playwright-core';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
@@ -102,6 +104,21 @@ describe('The logs and events of a cluster @release', function () {
 			await window.screenshot(`logs-${name}-${colorScheme}`);
 		}
 	};
+
+	it('gives an assistant the log of a member from the same context, but not that of the application', async () => {
+		const client = new Client({ name: 'test', version: '1' });
+		const env = { HOME: dir, KUBECONFIG: cluster.kubeconfig({ name: 'assisted' }) };
+		await client.connect(new StdioClientTransport({ command: process.execPath, args: ['dist/cli.js', 'mcp'], env }));
+		const read = input => client.callTool({ name: 'read_logs', arguments: { context: 'assisted', ...input } });
+		try {
+			const { structuredContent } = await read({ log: `pod/kube-system/${member}`, contains: 'elected leader' });
+			assert.match(structuredContent.lines[0], /elected leader/);
+			const [log] = (await read({ contains: app })).structuredContent.applicationLogs;
+			assert.match((await read({ log })).content[0].text, /--allow-application-logs/);
+		} finally {
+			await client.close();
+		}
+	});
 
 	it('leads from the failing workloads to the error of a crashing pod in two clicks', async () => {
 		await expand(/^prod/);

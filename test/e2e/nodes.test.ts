@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
+import {
+	openView,
+	pointInMenu,
+	pointInOtherMenu,
+	rowOf,
+	startWindow,
+	webviewOf,
+	withoutTimedChecks,
+} from './workbench.ts';
 
 const slow =
 	'{"level":"warn","ts":"2026-01-02T03:04:05.000Z","caller":"wal/wal.go:805","logger":"etcd","msg":"slow fdatasync","took":"2.1s"}';
@@ -152,7 +160,7 @@ describe('A window during an outage @release', () => {
 		);
 		await window.page.locator('.terminal .xterm-rows', { hasText: 'has expired' }).waitFor();
 		await window.runCommand('Terminal: Select All');
-		await pointInMenu(window, screen, 'Explain Terminal Selection');
+		await pointInOtherMenu(window, screen, 'Explain Terminal Selection');
 		await window.page.keyboard.press('Enter');
 		await headline(/expired/).waitFor();
 		await window.screenshot('explain-terminal');

@@ -166,15 +166,17 @@ export async function widenSideBar({ page }: BrowserWindow, width: number): Prom
 	await page.mouse.up();
 }
 
-/**
- * Opens the context menu of a file or folder in the explorer and points at an action, which Enter then runs. Retries because a
- * menu ignores clicks while it opens, and lacks the actions of the extension while that is loading.
- */
-export async function pointInExplorerMenu(window: BrowserWindow, name: string, action: string): Promise<void> {
+/** Opens the context menu of a file or folder in the explorer and points at an action, which Enter then runs. */
+export function pointInExplorerMenu(window: BrowserWindow, name: string, action: string): Promise<void> {
 	const rows = window.page.locator('.explorer-folders-view .monaco-list-row');
+	return pointInOtherMenu(window, rows.filter({ hasText: new RegExp(`^${name}$`) }), action);
+}
+
+/** The same for any view of VS Code itself. Retries because its menu lacks the action until the extension or a selection is there. */
+export async function pointInOtherMenu(window: BrowserWindow, place: Locator, action: string): Promise<void> {
 	for (const deadline = Date.now() + 40_000; ; await window.page.keyboard.press('Escape')) {
 		try {
-			return await pointInMenu(window, rows.filter({ hasText: new RegExp(`^${name}$`) }), action, 2000);
+			return await pointInMenu(window, place, action, 2000);
 		} catch (error) {
 			if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
 		}

@@ -78,6 +78,26 @@ describe('An error in the manifest of a member that is down', () => {
 		await commands.executeCommand('workbench.action.closeAllEditors');
 	});
 
+	// A double answers the question, because a test cannot press a button of a modal dialog.
+	it('gives an assistant the log of an application only after the user has allowed it once', async () => {
+		const run = JSON.parse(Buffer.from(await workspace.fs.readFile(recording)).toString());
+		run.facts.podLogs = [{ namespace: 'shop', pod: 'web', container: 'app', previous: false, lines: ['sold out'] }];
+		const path = join(scene.configHome, 'with-log.json');
+		await workspace.fs.writeFile(Uri.file(path), Buffer.from(JSON.stringify(run)));
+		const options = { input: { recording: path, log: 'pod/shop/web/app' }, toolInvocationToken: undefined };
+		const read = async () => JSON.stringify((await lm.invokeTool('quorum_read_logs', options)).content);
+		const { showWarningMessage } = window;
+		const answers = [undefined, 'Allow'];
+		Object.assign(window, { showWarningMessage: async () => answers.shift() });
+		try {
+			await assert.rejects(read, /has not allowed/);
+			assert.match(await read(), /sold out/);
+			assert.match(await read(), /sold out/);
+		} finally {
+			Object.assign(window, { showWarningMessage });
+		}
+	});
+
 	it('is marked once: by the diagnosis, and by lint while the file is open', async () => {
 		const markedBy = (who: string) =>
 			eventually(`markers by [${who}]`, () => {
