@@ -1,3 +1,4 @@
+import { withDialErrors } from './dial-errors.ts';
 import { Json } from './json.ts';
 
 /** A table row by column names in lower case, as `etcdctl -w table` prints them. */
@@ -13,7 +14,7 @@ const memberColumns = 'id,status,name,peer addrs,client addrs,is learner';
 
 /** Converts text output of `etcdctl` 3.4 and newer (simple, table, fields) to its JSON. A text can have several outputs. */
 export function etcdctlOutputsIn(text: string): Json[] {
-	const lines = text.split(/\r?\n/).map(line => line.trim());
+	const lines = withDialErrors(text.split(/\r?\n/).map(line => line.trim()));
 	const rows = [...tableRows(lines), ...lines.flatMap(simpleRow)];
 	const blocks = fieldBlocks(text);
 	const members = [...rows.filter(row => 'peer addrs' in row).map(memberOfRow), ...blocks.flatMap(memberOfBlock)];
