@@ -69,6 +69,8 @@ function reports({ subject, data }: Finding, { component, line }: Anomaly): bool
 		return false;
 	}
 	const { kindName, name } = subject;
-	const isNamed = ['/', '"', ':', ' '].some(before => line.includes(before + name));
+	// A pod or a host name begins with the name of its owner, but "webhook" does not name "web".
+	const rests = ['/', '"', ':', ' '].flatMap(before => line.split(before + name).slice(1));
+	const isNamed = rests.some(rest => !/^\w/.test(rest));
 	return data?.['component'] === component || (kindName !== 'Node' && name.length >= minNameLength && isNamed);
 }

@@ -77,6 +77,13 @@ describe('An error that goes on in a running component', function () {
 		assert.deepEqual(listOpen('containerd'), ['containerd']);
 	});
 
+	it('is explained by a finding about an object that it names, but not by a part of a word', () => {
+		const count = (name: string) =>
+			judgeRecorded('kubeadm-4-013/kubeconfig', logInPod('kube-proxy', [`Could not call ${name}`], 30)).report.anomalies
+				?.total;
+		assert.deepEqual([count('shop/web'), count('webhook')], [undefined, 1]);
+	});
+
 	it('shows the writes that a healthy etcd denies', () => {
 		assert.match(judgeRecorded('etcd-3-000/node').text, /^\? etcd on .*permission denied/m);
 	});
