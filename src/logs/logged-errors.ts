@@ -99,6 +99,11 @@ export function withoutFields(text: string): string {
 	return text.replace(/ [\w-]{1,40}=".*/s, '');
 }
 
+/** Without the fields that say only which code wrote the line. */
+export function withoutLoggerFields(text: string): string {
+	return text.replace(/ (?:logger|reflector|round-tripper-name)="[^"]{0,200}"/g, '');
+}
+
 /** Whether a later line shows a success. */
 function isOver({ match, message, index }: Entry, messages: readonly LogMessage[]): boolean {
 	const rule = match?.rule;
@@ -107,7 +112,13 @@ function isOver({ match, message, index }: Entry, messages: readonly LogMessage[
 	}
 	if (rule?.isSoonAfterStart) {
 		const started = messages.slice(0, index).findLast(({ phase }) => phase !== undefined)?.time;
-		if (started === undefined || message.time === undefined || message.time - started > soonMs) {
+		// The latest run decides. Someone who changes a setting also stops the run before it.
+		const rest = messages.slice(index + 1);
+		const failsLater = rest.some(
+			({ level, program, text }) =>
+				(level === 'fatal' && program === message.program) || /Failed to start \S*etcd/i.test(text),
+		);
+		if (started === undefined || message.time === undefined || message.time - started > soonMs || failsLater) {
 			return true;
 		}
 	}

@@ -8,7 +8,8 @@ import { isAboutPeers, lacksQuorum } from './causes/log-findings.ts';
 import { currentGroups, textsOf } from './log-reasons.ts';
 import type { LogReason } from './reason.ts';
 
-interface Peer {
+export interface UnreachablePeer {
+	readonly address: string;
 	readonly name: string;
 	readonly why: string;
 }
@@ -25,7 +26,7 @@ export interface UnreachablePeers extends Pick<LogReason, 'because' | 'steps'> {
 
 /** All peers to which a member of etcd fails to connect. `name` is what the sentence calls that member. */
 export function explainUnreachablePeers(log: LogDigest, name: string): UnreachablePeers | undefined {
-	const peers = findUnreachable(log);
+	const peers = findUnreachablePeers(log);
 	if (peers.length === 0) {
 		return undefined;
 	}
@@ -46,16 +47,16 @@ export function explainUnreachablePeers(log: LogDigest, name: string): Unreachab
 }
 
 /** Each peer with the first reason that the log gives for it. */
-function findUnreachable(log: LogDigest): Peer[] {
+export function findUnreachablePeers(log: LogDigest): UnreachablePeer[] {
 	return currentGroups(log)
 		.filter(isAboutPeers)
 		.flatMap(textsOf)
 		.flatMap(text => [...text.matchAll(/dial tcp ([^ ]+:\d+): (?:connect: )?([\w/ ]+)/g)])
-		.map(([, address = '', why = '']) => ({ name: nameAt(address, log), why: why.trim() }))
+		.map(([, address = '', why = '']) => ({ address, name: nameAt(address, log), why: why.trim() }))
 		.filter((peer, index, all) => all.findIndex(({ name }) => name === peer.name) === index);
 }
 
-function describePeers(peers: readonly Peer[], why: string): string {
+function describePeers(peers: readonly UnreachablePeer[], why: string): string {
 	const names = namesOf(peers.map(({ name }) => name));
 	return peers.length === 1 ? t('{0} is not reachable: {1}', names, why) : t('{0} are not reachable: {1}', names, why);
 }

@@ -86,6 +86,8 @@ export const logShape = v.object({
 	memberId: v.exactOptional(text),
 	/** `--initial-cluster` of the last start, if it is in the log: names and peer URLs. */
 	initialCluster: v.exactOptional(text),
+	/** Hosts and ports at which others reach the member that wrote the log. */
+	addresses: v.exactOptional(texts),
 	/** Milliseconds since 1970. */
 	first: v.exactOptional(moment),
 	last: v.exactOptional(moment),

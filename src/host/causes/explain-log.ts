@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { LogReason } from '../../logs/explain.ts';
+import { withoutLoggerFields } from '../../logs/logged-errors.ts';
 import { askForWholeLines, isCutLine } from '../../logs/records/cut-lines.ts';
 import type { Step } from '../../model/action.ts';
 import type { HostComponent } from '../../model/host.ts';
@@ -33,7 +34,7 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		key: identifyReason(reason, one.component),
 		layer: reason.layer,
 		because: reason.because,
-		evidence: [wholeMessage(reason.line)],
+		evidence: [wholeMessage(withoutLoggerFields(reason.line))],
 		location: locateOn(machine, findPlace(reason, one, machine)),
 		needsReplacement,
 		steps: needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine),

@@ -1,5 +1,9 @@
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
+import type { Proposed, SameFault } from '../../engine/candidate.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
+import { nameOfLog } from '../log-name.ts';
 import { currentGroups } from '../log-reasons.ts';
 import { ruleNamed } from '../rules/lookup.ts';
 import { topics } from '../rules/topics.ts';
@@ -26,4 +30,16 @@ export function lacksQuorum(log: LogDigest): boolean {
 
 export function isAboutPeers({ line }: LogGroup): boolean {
 	return ['peer-lost', 'joining-failed'].includes(ruleNamed(line)?.topic ?? '');
+}
+
+/** Makes one cause of what several logs say. `first` describes it for the first of them. */
+export function joinLogs(key: unknown, log: LogDigest, first: Pick<Proposed, 'because' | 'evidence'>): SameFault {
+	return {
+		key,
+		place: nameOfLog(log.document),
+		describe: ([, ...others]) => ({
+			because: first.because,
+			evidence: [...first.evidence, ...(others.length > 0 ? [t('The same is in {0}.', namesOf(others))] : [])],
+		}),
+	};
 }

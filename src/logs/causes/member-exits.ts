@@ -14,8 +14,11 @@ import type { FoundReason } from '../find-reasons.ts';
 import { nameOfLog } from '../log-name.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
+import { withoutLoggerFields } from '../logged-errors.ts';
+import { matchMessage } from '../reason.ts';
 import { findTitle } from './cause-title.ts';
-import { findingsAbout, findingsIn, isAboutPeers, lacksQuorum, symptoms } from './log-findings.ts';
+import { findingsAbout, findingsIn, isAboutPeers, joinLogs, lacksQuorum, symptoms } from './log-findings.ts';
+import { explainsExitAt, withEffectsOfExit } from './stopped-members.ts';
 
 interface ReasonInLog extends FoundReason {
 	readonly log: LogDigest;
@@ -38,8 +41,8 @@ export default manualCause({
 	id: 'log/member-exits',
 	title: 'Log shows what failed',
 	needs: ['logs'],
-	explains: [...logChecks.map(({ id }) => id), 'kubernetes/pod-not-healthy'],
-	uses: ['etcdAccess', 'hosts', 'disks'],
+	explains: [...logChecks.map(({ id }) => id), 'kubernetes/pod-not-healthy', 'etcd/member-unreachable'],
+	uses: ['etcdAccess', 'hosts', 'disks', 'statuses'],
 	*find(facts, findings) {
 		const { logs } = facts;
 		const at = installationOf(facts);
@@ -47,7 +50,8 @@ export default manualCause({
 			.flatMap(log => reasonsOf(log).map(each => ({ ...each, log })))
 			.filter(each => !isUnreachablePeer(each));
 		const { vague = [], exact = [] } = Object.groupBy(all, ({ rule }) => (rule?.kind === 'vague' ? 'vague' : 'exact'));
-		const reasons = new Map<Proposed, ReasonInLog>();
+		// Not by the candidate, which is another object once equal faults are joined.
+		const reasons = new Map<Proposed['variant'], ReasonInLog>();
 		// Of equal candidates, the engine keeps the first.
 		for (const each of [...exact, ...vague]) {
 			const { because, line, steps, layer, isSymptom = false } = each.reason;
@@ -59,7 +63,7 @@ export default manualCause({
 				},
 				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [
-					`${source}${wholeMessage(line, each.log.program === undefined ? maxForeignLength : undefined)}`,
+					`${source}${wholeMessage(withoutLoggerFields(line), each.log.program === undefined ? maxForeignLength : undefined)}`,
 					...quoteEnd(each),
 				],
 				action: steps(at),
@@ -69,15 +73,32 @@ export default manualCause({
 				isSymptom,
 				explains: [...findExplained(each, findings), ...findings.filter(finding => isRowOf(each.log, finding))],
 				followsFrom: candidate => {
-					const other = reasons.get(candidate.proposed);
+					const { id, address = '' } = each.reason;
+					if (id.endsWith('/refused') && explainsExitAt(address, candidate, logs)) {
+						return true;
+					}
+					const other = reasons.get(candidate.proposed.variant);
 					return other ? isSame(each, other) || isEffect(each, other) : isEffectOfPeers(each, candidate);
 				},
 			};
-			reasons.set(proposed, each);
-			yield proposed;
+			reasons.set(proposed.variant, each);
+			yield joinMembers(
+				each.isFatal && !isSymptom ? withEffectsOfExit(proposed, each.log, facts, findings) : proposed,
+				each,
+			);
 		}
 	},
 });
+
+/** One cause for all members with this reason, unless each needs a replacement of its own. */
+function joinMembers(proposed: Proposed<ManualStep>, { log, reason, isUncertain }: ReasonInLog): Proposed<ManualStep> {
+	if (log.program !== 'etcd' || reason.needsReplacement) {
+		return proposed;
+	}
+	const ofAll = matchMessage(reason.line, { program: 'etcd', name: 'etcd' })?.reason;
+	const { because } = ofAll?.id === reason.id && !isUncertain ? ofAll : proposed;
+	return { ...proposed, sameFault: joinLogs(reason.key, log, { ...proposed, because }) };
+}
 
 /** The error that ended a command, unless it is the line of a reason. */
 function quoteEnd({ log, reason }: ReasonInLog): string[] {

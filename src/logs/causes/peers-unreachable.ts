@@ -5,8 +5,9 @@ import { nameOfLog } from '../log-name.ts';
 import { reasonsOf } from '../log-reasons.ts';
 import { findWriter } from '../log-writer.ts';
 import { nameOf } from '../reason.ts';
-import { explainUnreachablePeers } from '../unreachable-peers.ts';
-import { findingsIn, symptoms } from './log-findings.ts';
+import { explainUnreachablePeers, findUnreachablePeers } from '../unreachable-peers.ts';
+import { findingsIn, joinLogs, lacksQuorum, symptoms } from './log-findings.ts';
+import { followStoppedPeers } from './stopped-members.ts';
 
 /** The log of an etcd member shows that its connections to peers fail, and why. */
 export default manualCause({
@@ -23,9 +24,13 @@ export default manualCause({
 				continue;
 			}
 			const { because, steps, mayBeAlone } = found;
+			const evidence = [t('{0} logs this about its peers.', nameOfLog(log.document).replace(/^.*[/\\]/, ''))];
+			const peers = findUnreachablePeers(log).map(({ address, why }) => `${address} ${why}`);
 			yield {
 				because,
-				evidence: [t('{0} logs this about its peers.', nameOfLog(log.document).replace(/^.*[/\\]/, ''))],
+				evidence,
+				sameFault: joinLogs([peers.toSorted(), lacksQuorum(log)], log, { because, evidence }),
+				...followStoppedPeers(log, logs),
 				action: steps(installationOf(facts)),
 				// What stops another member comes first.
 				impact: logs.some(

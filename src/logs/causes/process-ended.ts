@@ -1,13 +1,15 @@
 import { wholeMessage } from '../../base/whole-message.ts';
 import { t } from '../../base/localize.ts';
+import type { Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { manual } from '../../model/action.ts';
+import { manual, type ManualStep } from '../../model/action.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
 import { currentGroups, textsOf } from '../log-reasons.ts';
 import { findWriter } from '../log-writer.ts';
 import { nameOf, ownLayerOf } from '../reason.ts';
 import { askForWholeLines, isCutLine } from '../records/cut-lines.ts';
-import { findingsIn } from './log-findings.ts';
+import { findingsIn, joinLogs } from './log-findings.ts';
+import { withEffectsOfExit } from './stopped-members.ts';
 
 /** What a program adds before the error that stopped it. */
 const wrappers = /^(?:[^:"]*\b(?:failed|starting|preparing|command|exited|error)\b[^:"]*: )+/i;
@@ -27,10 +29,11 @@ export default manualCause({
 	id: 'log/process-ended',
 	title: 'Log ends with an error',
 	needs: ['logs'],
-	explains: ['log/start-refused', 'log/other-errors'],
+	explains: ['log/start-refused', 'log/other-errors', 'etcd/member-unreachable'],
+	uses: ['statuses'],
 	isFallback: true,
-	*find({ logs }, findings) {
-		for (const log of logs) {
+	*find(facts, findings) {
+		for (const log of facts.logs) {
 			const last = currentGroups(log)
 				// A server recovers from a panic in a request.
 				.filter(({ isFatal, line }) => isFatal && !line.startsWith('Observed a panic'))
@@ -40,7 +43,7 @@ export default manualCause({
 			if (last && own[0]) {
 				const writer = findWriter(log);
 				const text = textsOf(last).at(-1) ?? last.line;
-				yield {
+				const proposed: Proposed<ManualStep> = {
 					because: t(
 						'{0} stopped: {1}',
 						writer.program === undefined ? (writer.name ?? t('the process')) : nameOf(writer),
@@ -52,6 +55,8 @@ export default manualCause({
 					layer: ownLayerOf(log.program),
 					explains: own,
 				};
+				const whole = withEffectsOfExit(proposed, log, facts, findings);
+				yield { ...whole, sameFault: joinLogs([writer, text], log, whole) };
 			}
 		}
 	},

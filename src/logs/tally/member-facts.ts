@@ -1,14 +1,22 @@
+import { isLoopback } from '../../base/hosts.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import type { LogLine } from '../log-line.ts';
 import { textField } from './line-values.ts';
 
 const maxCompactions = 500;
+const maxAddresses = 20;
+
+/** The messages with the settings of a member. One that refuses them logs only the first two. */
+const withSettings =
+	/^(?:Running:|recognized and used environment variable|(?:starting an|closing) etcd server|now serving)/;
+const ownUrls = /(advertise|listen)[-_](?:peer|client)[-_]urls\W{1,4}(?:variable-value\W{3})?(https?:[^"]{1,1000})/gi;
 
 /** Collects what an etcd member logs about itself. */
 export class MemberFacts {
 	#memberId: string | undefined;
 	#initialCluster: string | undefined;
 	#defragmented: LogDigest['defragmented'];
+	readonly #addresses = new Set<string>();
 	readonly #compactions = new Map<number, string>();
 
 	add(line: LogLine): void {
@@ -18,6 +26,21 @@ export class MemberFacts {
 			this.#addDefragmentation(line);
 		} else if (line.msg === 'finished scheduled compaction') {
 			this.#addCompaction(line);
+		} else if (withSettings.test(line.msg)) {
+			this.#addAddresses(line);
+		}
+	}
+
+	/** A listen address counts only once the member serves it: that of another host is a usual mistake. */
+	#addAddresses({ msg, fields }: LogLine): void {
+		const urls = [...JSON.stringify(fields).matchAll(ownUrls)]
+			.filter(([, use = '']) => use.toLowerCase() === 'advertise' || msg.startsWith('now serving'))
+			.flatMap(([, , list = '']) => list.split(','));
+		for (const url of urls.filter(each => !isLoopback(each))) {
+			const address = URL.parse(url)?.host;
+			if (address && this.#addresses.size < maxAddresses) {
+				this.#addresses.add(address);
+			}
 		}
 	}
 
@@ -39,10 +62,11 @@ export class MemberFacts {
 		}
 	}
 
-	finish(): Pick<LogDigest, 'memberId' | 'initialCluster' | 'defragmented' | 'compactions'> {
+	finish(): Pick<LogDigest, 'memberId' | 'initialCluster' | 'addresses' | 'defragmented' | 'compactions'> {
 		return {
 			...(this.#memberId !== undefined && { memberId: this.#memberId }),
 			...(this.#initialCluster !== undefined && { initialCluster: this.#initialCluster }),
+			...(this.#addresses.size > 0 && { addresses: [...this.#addresses] }),
 			...(this.#defragmented && { defragmented: this.#defragmented }),
 			compactions: Array.from(this.#compactions, ([revision, hash]) => ({ revision, hash })),
 		};

@@ -100,7 +100,7 @@ export default cause({
 			],
 			reliesOn: { silent: down },
 			// The cause on its host follows from this one if a member only hangs.
-			...(hanging.length === 0 && { followsFrom: other => explainsAll(other, down) }),
+			...(hanging.length === 0 && { followsFrom: other => explainsAll(other, down, isLost) }),
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -109,8 +109,16 @@ export default cause({
 	},
 });
 
-function explainsAll({ proposed, isFallback, findings }: Candidate, down: readonly FailedReply[]): boolean {
-	return proposed.isObserved === true && !isFallback && down.every(each => findingsOfMember(findings, each).length > 0);
+/** A log can show the reason as well as a host. But it has no steps for a lost quorum, so it does not take that finding. */
+function explainsAll(
+	{ proposed, isFallback, findings }: Candidate,
+	down: readonly FailedReply[],
+	isLost: boolean,
+): boolean {
+	const hasReason = proposed.isObserved
+		? !isFallback
+		: !isLost && proposed.leadsTo?.includes('etcd/member-down') === true;
+	return hasReason && down.every(each => findingsOfMember(findings, each).length > 0);
 }
 
 /** A machine that is off refuses no connection. Only the user knows whether it will return. */

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { keptFolder, listDrills, readDrill } from '../../drills/store.ts';
+import { inspectTexts } from '../../support/case-texts.ts';
+
+function readFiles(name: string, edit = (text: string, _file: string) => text) {
+	const files = Object.entries(readDrill(keptFolder, name).evidence['saved'].files);
+	return files.map(([file, text]) => [file, edit(text, file).trimEnd().split('\n')]);
+}
+
+const inspect = files => inspectTexts(Object.fromEntries(files));
+const listIds = ({ report }) => (report.causes ?? []).map(({ cause }) => cause);
+
+describe('The saved logs of several members', function () {
+	this.timeout(120_000);
+
+	for (const name of ['etcd-1-000', 'etcd-1-001', 'etcd-1-016']) {
+		it(`give one cause for an exit and all that others saw of it: ${name}`, async () => {
+			assert.deepEqual(listIds(await inspect(readFiles(name))), ['log/member-exits']);
+		});
+	}
+
+	it('keep the missing peer as a cause if the member that exits has another address', async () => {
+		const elsewhere = (text, file) => (file === 'etcd-1.log' ? text.replaceAll('10.78.0.11', '10.78.0.91') : text);
+		assert.deepEqual(listIds(await inspect(readFiles('etcd-1-000', elsewhere))).sort(), [
+			'etcd/member-down',
+			'log/member-exits',
+			'log/peers-unreachable',
+		]);
+	});
+
+	it('keep it if its host does not even refuse a connection', async () => {
+		const cutOff = text => text.replaceAll('connection refused', 'no route to host');
+		assert.ok(listIds(await inspect(readFiles('etcd-1-000', cutOff))).includes('log/peers-unreachable'));
+	});
+
+	it('keep it if the member that exits has only tried to listen there', async () => {
+		const edit = (text, file) =>
+			file === 'etcd-1.log'
+				? text.replace(/^.*now serving.*\n/gm, '').replace(/(advertise.{10,40}?)10\.78\.0\.11/gi, '$1elsewhere')
+				: text;
+		assert.ok(listIds(await inspect(readFiles('etcd-1-000', edit))).includes('log/peers-unreachable'));
+	});
+
+	it('do not blame the stop before a start that fails', async () => {
+		for (const name of ['etcd-1-020', 'etcd-1-035', 'etcd-1-065']) {
+			const { causes } = await inspect(readFiles(name));
+			assert.ok(causes.length > 0);
+			assert.doesNotMatch(causes.join(), /stopped from outside/, name);
+		}
+	});
+
+	for (const name of listDrills(keptFolder).filter(each => each.startsWith('etcd'))) {
+		it(`give the same causes in the opposite order of the files: ${name}`, async () => {
+			const files = readFiles(name);
+			const first = await inspect(files);
+			const second = await inspect(files.toReversed());
+			assert.deepEqual([second.code, listIds(second)], [first.code, listIds(first)]);
+		});
+	}
+});
