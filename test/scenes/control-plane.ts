@@ -590,14 +590,14 @@ export const controlPlaneScenes: readonly Scene[] = [
 			})),
 		],
 		{
-			name: 'requests take over 100 ms',
+			name: 'requests took over 100 ms at an unknown time',
 			given: { apiServerMetrics: latencyOf(0.1) },
-			findings: [{ severity: 'warning', message: /"get".*100 ms/ }],
+			findings: [{ severity: 'info', message: /"get".*100 ms/ }],
 		},
 		{
 			name: 'requests take over 1 s',
 			given: { apiServerMetrics: latencyOf(1), apiServerMetricsLater: latencyOf(1, 50) },
-			findings: [{ severity: 'error', message: /1 s \(since/ }],
+			findings: [{ severity: 'error', message: /^50 of the last 50 .* 1 s/ }],
 		},
 		{
 			name: 'old requests took over 1 s, and recent ones less',
@@ -607,7 +607,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 					each.labels['le'] === '1' ? { ...each, value: each.value + 50 } : each,
 				),
 			},
-			findings: [{ severity: 'warning', message: /1 s \(since/ }],
+			findings: [{ severity: 'warning', message: /^50 of the last 50 .* 100 ms/ }],
 		},
 		{
 			name: 'only old requests were slow',

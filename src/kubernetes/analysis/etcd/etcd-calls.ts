@@ -38,18 +38,19 @@ export function slowCallsIn(metrics: readonly Sample[], limitMs: number): SlowCa
 	});
 }
 
-/** Whether the requests between two samples of one API server were fast. One slow request happens on any busy machine. */
-export function isFastAgain(before: readonly Sample[], after: readonly Sample[], limitMs: number): boolean {
+/** The requests between two samples. Undefined if these are not of one process. */
+export function findRecentCalls(before: readonly Sample[], after: readonly Sample[]): Histogram | undefined {
 	const newest = mergedOf(callsIn(after));
-	const recent = newest && isSameProcess(before, after) ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
-	return (
-		recent !== undefined &&
-		countAbove(recent, limitMs / 1000) <= Math.min(countOf(recent) / 2, Math.max(1, countOf(recent) / 100))
-	);
+	return newest && isSameProcess(before, after) ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
+}
+
+/** One slow request happens on any busy machine. */
+export function areCallsSlow(calls: Histogram, limitMs: number): boolean {
+	return countAbove(calls, limitMs / 1000) > Math.min(countOf(calls) / 2, Math.max(1, countOf(calls) / 100));
 }
 
 /** Behind a load balancer, two samples can come from different API servers. */
-export function isSameProcess(before: readonly Sample[], after: readonly Sample[]): boolean {
+function isSameProcess(before: readonly Sample[], after: readonly Sample[]): boolean {
 	const [started, startedLater] = [before, after].map(metrics => sampleValue(metrics, 'process_start_time_seconds'));
 	return started === startedLater;
 }

@@ -1,5 +1,6 @@
+import { countAbove, countOf } from '../../../etcd/analysis/histogram.ts';
 import { metricsThere } from '../../analysis/etcd/api-server-metrics.ts';
-import { isFastAgain, isSameProcess, slowCallMs, slowCallsIn } from '../../analysis/etcd/etcd-calls.ts';
+import { areCallsSlow, findRecentCalls, slowCallMs, slowCallsIn } from '../../analysis/etcd/etcd-calls.ts';
 import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
@@ -28,9 +29,23 @@ export default check({
 	},
 	*run({ apiServerMetrics, apiServerMetricsLater }, { warnMs, errorMs }) {
 		yield* metricsThere(apiServerMetrics);
-		const isOver = isFastAgain(apiServerMetrics, apiServerMetricsLater, warnMs);
-		const isMilder = isFastAgain(apiServerMetrics, apiServerMetricsLater, errorMs);
-		const isOnlyPast = apiServerMetricsLater.length > 0 && !isSameProcess(apiServerMetrics, apiServerMetricsLater);
+		const recent = findRecentCalls(apiServerMetrics, apiServerMetricsLater);
+		const limitMs = recent && [errorMs, warnMs].find(each => areCallsSlow(recent, each));
+		if (recent && limitMs !== undefined) {
+			yield {
+				message: t(
+					'{0} of the last {1} requests to etcd took more than {2}.',
+					countAbove(recent, limitMs / 1000),
+					countOf(recent),
+					formatDuration(limitMs),
+				),
+				// Two requests of a short window are too few for an error.
+				severity: limitMs === errorMs && slowCallsIn(apiServerMetricsLater, errorMs).length > 0 ? 'error' : 'warning',
+				subject: { kind: 'cluster' },
+			};
+			return;
+		}
+		const isOver = recent !== undefined;
 		// The start of a sound cluster is enough for a p99 above the lower limit.
 		for (const { operation, p99Ms } of slowCallsIn(apiServerMetrics, isOver ? errorMs : warnMs)) {
 			const limit = formatDuration(p99Ms);
@@ -42,7 +57,7 @@ export default check({
 							limit,
 						)
 					: t('p99 latency of "{0}" requests to etcd is above {1} (since the API server started).', operation, limit),
-				severity: isOver || isOnlyPast ? 'info' : p99Ms >= errorMs && !isMilder ? 'error' : 'warning',
+				severity: 'info',
 				subject: { kind: 'cluster' },
 			};
 		}
