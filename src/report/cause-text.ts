@@ -4,6 +4,7 @@ import { shownCommands } from '../engine/shown-commands.ts';
 import { explain, type Explained, type ExplainedCause } from '../engine/explain.ts';
 import type { Report } from '../engine/report.ts';
 import { markCertainty, sentencesOf, urgencyOf } from './headline.ts';
+import { withoutRepeatedSteps } from './repeated-steps.ts';
 import { severityWord } from './report-words.ts';
 import { sinceInWords } from './since.ts';
 import { formatLocation, wrapped } from './text-lines.ts';
@@ -90,10 +91,12 @@ function isSameAction(a: ExplainedCause, b: ExplainedCause): boolean {
 
 /** A command is never wrapped, so that it can be copied. */
 function stepLines(steps: ExplainedCause['steps'], margin: string, details: boolean): string[] {
-	const lines = actionLines(steps, details, shownCommands).flatMap(({ indent, label, text, isCommand }, index) => {
-		const start = `${margin}${index === 0 ? '→' : ' '} ${indent}${label}`;
-		return isCommand ? [start + text] : wrapped(start + text, ' '.repeat(start.length));
-	});
+	const lines = actionLines(details ? steps : withoutRepeatedSteps(steps), details, shownCommands).flatMap(
+		({ indent, label, text, isCommand }, index) => {
+			const start = `${margin}${index === 0 ? '→' : ' '} ${indent}${label}`;
+			return isCommand ? [start + text] : wrapped(start + text, ' '.repeat(start.length));
+		},
+	);
 	if (!details && steps.some(({ byHand }) => byHand)) {
 		lines.push(`${margin}  ${t('Use --details to show the steps without this plan.')}`);
 	}

@@ -21,8 +21,9 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	const line = decideFirstLine(explained);
 	const sentences = explained.saved
 		? [
+				...(line.cause ? [causeSentence(line.cause)] : []),
 				...describeSavedState(explained.saved, explained),
-				...(line.cause ? [causeSentence(line.cause)] : describeGap(line)),
+				...(line.cause ? [] : describeGap(line)),
 			]
 		: line.cause
 			? describeCause(line.cause, line, explained)

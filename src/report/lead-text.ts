@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
+import type { Explained } from '../engine/explain.ts';
 import type { Report } from '../engine/report.ts';
 import type { Lead, LeadItem } from '../model/shapes/lead-shape.ts';
 import { code, literal } from './markdown-text.ts';
@@ -19,6 +20,16 @@ export function leadTitle({ kind }: Lead): string {
 /** The line of a difference, or the log of an error. */
 function findPlace({ location, source }: LeadItem): string | undefined {
 	return location ? formatLocation(location) : source;
+}
+
+/** Without the leads that a cause has among its evidence. */
+export function withoutQuotedLeads(report: Report, { causes }: Explained): Report {
+	const evidence = causes.slice(0, 1).flatMap(cause => cause.evidence);
+	const leads = (report.leads ?? []).flatMap(lead => {
+		const items = lead.items.filter(({ text }) => !evidence.some(sentence => sentence.includes(text)));
+		return items.length > 0 ? [{ ...lead, items, total: lead.total - lead.items.length + items.length }] : [];
+	});
+	return { ...report, leads };
 }
 
 export function leadLines({ leads }: Report, details = false): string[] {

@@ -170,7 +170,11 @@ export function describeStateBefore(cause: ExplainedCause, status: ClusterStatus
 				impact !== 'writes' &&
 				(isAtLimit || layer !== 'api-server')
 			) {
-				return [isAtLimit ? t('The cluster works, but one more failure loses quorum.') : t('The cluster works.')];
+				return [
+					isAtLimit
+						? t('The cluster works, but one more failure loses quorum.')
+						: t('The cluster still serves requests.'),
+				];
 			}
 			if (impact === 'writes' && layer === undefined && status === 'api-server-works') {
 				return [];

@@ -8,7 +8,7 @@ import { textTable } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
 import { headlineOf, summarize, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
-import { anomalyLines, leadLines } from './lead-text.ts';
+import { anomalyLines, leadLines, withoutQuotedLeads } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
 import { listSavedSections } from './bundle/saved-words.ts';
@@ -37,6 +37,9 @@ export function toText(report: Report, options: TextOptions = {}): string {
 	if (report.saved) {
 		return toSavedText(report, explained, options);
 	}
+	if (isAboutFault(report, explained, options)) {
+		return toFaultText(report, explained, options);
+	}
 	return textOf([
 		// Not wrapped, so that the first line has the whole cause.
 		[headlineOf(explained) ?? t('The state of the cluster is not known.')],
@@ -51,13 +54,44 @@ export function toText(report: Report, options: TextOptions = {}): string {
 	]);
 }
 
+/** Checks cannot run without the part that is broken, so their counts then say nothing new. */
+function isAboutFault({ crashed }: Report, { causes }: Explained, { details }: TextOptions): boolean {
+	return !details && !crashed && causes.some(({ impact }) => impact !== 'load');
+}
+
+const screenLines = 24;
+
+/** Causes, warnings and leads are always shown. The members and mere information get the rest of one screen. */
+function toFaultText(report: Report, explained: Explained, options: TextOptions, members = report.members): string {
+	// A brief report of many files is followed by its own hint.
+	const hint = options.isBrief ? undefined : t('Use --details to show all checks.');
+	const print = (hygiene: Explained['hygiene'], rows: readonly MemberSummary[]): string =>
+		textOf([
+			[summarize(report, explained) ?? ''],
+			...judgement(report, { ...explained, hygiene, unknown: 0 }, options),
+			...missingRole(report, options),
+			...savedLines(report),
+			rows.length > 0 ? [t('Members:'), ...memberTable(rows)] : [],
+			[changesInWords(report), improvementsLine(explained, width) ?? hint].filter(line => line !== undefined),
+		]);
+	const fits = (text: string): boolean => text.trimEnd().split('\n').length <= screenLines;
+	return [print(explained.hygiene, members), print([], members)].find(fits) ?? print([], []);
+}
+
+function savedLines(report: Report): string[][] {
+	return listSavedSections(report).map(({ title, items }) => [title, ...items.map(item => `  ${item}`)]);
+}
+
 /** Most checks lack their data in saved output, so it says what to collect instead of counting them. */
 function toSavedText(report: Report, explained: Explained, options: TextOptions): string {
+	if (isAboutFault(report, explained, options)) {
+		return toFaultText(report, explained, options, []);
+	}
 	const { details } = options;
 	return textOf([
 		[headlineOf(explained) ?? ''],
 		...judgement(report, details ? explained : { ...explained, unknown: 0 }, options),
-		...listSavedSections(report).map(({ title, items }) => [title, ...items.map(item => `  ${item}`)]),
+		...savedLines(report),
 		details && report.members.length > 0 ? [t('Members:'), ...memberTable(report.members)] : [],
 		[details ? undefined : improvementsLine(explained, width), summaryOf(report)].filter(line => line !== undefined),
 	]);
@@ -91,6 +125,9 @@ export function toFindingsText(report: Report, { details = false, isBrief = fals
 	if (report.saved) {
 		return toSavedText(report, explained, { details });
 	}
+	if (isAboutFault(report, explained, { details })) {
+		return toFaultText(report, explained, { isBrief }, []);
+	}
 	const options = {
 		details: details || (explained.causes.length === 0 && !isBrief),
 		isBrief,
@@ -111,7 +148,7 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 	const listed = options.details ? hygiene : hygiene.filter(group => !isImprovement(group));
 	const isQuiet = causes.length + risks.length + (report.saved ? listed : hygiene).length === 0;
 	// They follow the symptom.
-	const leads = leadLines(report, options.details);
+	const leads = leadLines(options.details ? report : withoutQuotedLeads(report, explained), options.details);
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),

@@ -47,8 +47,11 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 	};
 }
 
-/** A change of a component can break that component and those above it. Everything needs an API server. */
-function canHaveCaused({ layer = 'host' }: Change, { parts }: Trouble): boolean {
+/** A change of a component can break that component and those above it. Everything needs an API server. Nodes that work are left out. */
+function canHaveCaused({ layer = 'host', node }: Change, { parts, suspects }: Trouble): boolean {
+	if (node !== undefined && suspects.length > 0 && parts.every(part => part.node !== node)) {
+		return false;
+	}
 	const height = layerHeight(layer);
 	return height <= layerHeight('api-server') || parts.some(part => height <= layerHeight(part.layer));
 }

@@ -167,7 +167,7 @@ describe('A model of a node', () => {
 
 		it('names it if the kubelet does not start', async () => {
 			const { summary, action } = await withSwap(state => crashLoop(state, 'kubelet'));
-			assert.match(summary, /^The cluster works\. The kubelet on cp3 is down because swap is on/);
+			assert.match(summary, /^The cluster still serves requests\. The kubelet on cp3 is down because swap is on/);
 			assert.match(action, /swapoff -a.*fstab.*systemctl restart kubelet/s);
 		});
 
@@ -261,7 +261,7 @@ describe('A model of a node', () => {
 			const [host, limit] = [await killed(false, minute), await killed(true, minute)];
 			assert.match(
 				host.summary,
-				/^The cluster works\. The API server on cp3 is down because the host is out of memory/,
+				/^The cluster still serves requests\. The API server on cp3 is down because the host is out of memory/,
 			);
 			assert.match(host.action, /Add memory/);
 			assert.match(limit.summary, /because kube-apiserver exceeds its memory limit/);
@@ -293,7 +293,10 @@ describe('A model of a node', () => {
 				crashLoop(state, 'k3s');
 				state.oomKills = [{ program: 'k3s-server', at: state.now - minute, isOfCgroup: false }];
 			});
-			assert.match(summary, /^The cluster works\. k3s on cp3 is down because the host is out of memory/);
+			assert.match(
+				summary,
+				/^The cluster still serves requests\. k3s on cp3 is down because the host is out of memory/,
+			);
 		});
 
 		it('only warns about a nearly full disk', async () => {
@@ -313,7 +316,10 @@ describe('A model of a node', () => {
 					stop(state, 'kubelet', { enabled });
 					end(state, ...pods);
 				});
-				assert.equal(summary, 'The cluster works. The API server on cp3 is down because kubelet is not running.');
+				assert.equal(
+					summary,
+					'The cluster still serves requests. The API server on cp3 is down because kubelet is not running.',
+				);
 				assert.match(action, commands);
 				assert.equal(causes.length, 1);
 			});
@@ -334,7 +340,10 @@ describe('A model of a node', () => {
 					const process = { pid: 8, startedAt: state.now - 100, flags: {}, isStopped: false };
 					if (isRunning) part(state, 'kubelet').process = process;
 				});
-				assert.match(summary, /^The cluster works\. The kubelet on cp3 is down because .*the moon is full/);
+				assert.match(
+					summary,
+					/^The cluster still serves requests\. The kubelet on cp3 is down because .*the moon is full/,
+				);
 				assert.deepEqual(findings, ['error host/component-down']);
 			});
 		}
@@ -371,7 +380,10 @@ describe('A model of a node', () => {
 				facts.hosts.unshift(gone);
 				stop(state, 'kubelet');
 			});
-			assert.equal(summary, 'The cluster works. The kubelet on cp3 is down because its unit is stopped.');
+			assert.equal(
+				summary,
+				'The cluster still serves requests. The kubelet on cp3 is down because its unit is stopped.',
+			);
 		});
 
 		it('sends the user of a worker to the control plane', async () => {
@@ -622,7 +634,7 @@ describe('What the cluster and a log say about a host', () => {
 		const { summary } = await replay(state => (found(disk(state, '/var/lib/kubelet').inodes).available = 0));
 		assert.equal(
 			summary,
-			'The cluster works. cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes.',
+			'The cluster still serves requests. cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes.',
 		);
 	});
 

@@ -51,7 +51,7 @@ describe('The first line of a report', () => {
 	const degraded = { ...sound, healthy: 2, tolerates: 0 };
 	const down = { ...degraded, reads: 'fail', writes: 'fail' } as const;
 	for (const [about, state] of [
-		[{ state: sound, kubernetes }, 'The cluster works.'],
+		[{ state: sound, kubernetes }, 'The cluster still serves requests.'],
 		[{ state: degraded, kubernetes }, 'The cluster works, but one more failure loses quorum.'],
 		[{ state: sound, kubernetes: { isReady: false } }, 'etcd works.'],
 		[{ kubernetes }, 'The cluster still serves requests.'],

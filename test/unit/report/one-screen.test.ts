@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { withoutRepeatedSteps } from '../../../src/report/repeated-steps.ts';
+import { toText } from '../../../src/report/text.ts';
+import { judgeRecorded } from '../../support/judged-drills.ts';
+
+describe('The text for one fault', function () {
+	this.timeout(60_000);
+
+	it('fits a screen, and leaves the members and the counts to the details', () => {
+		const { text, report } = judgeRecorded('etcd-1-072/ssh');
+		assert.ok(text.trimEnd().split('\n').length <= 24, text);
+		assert.doesNotMatch(text, /Members:|could not run|\d+ checks/);
+		assert.match(toText(report, { details: true }), /Members:[^]*\d+ checks/);
+	});
+
+	it('has the members if they fit, and the counts if no fault is known', () => {
+		assert.match(judgeRecorded('etcd-1-020/endpoints').text, /Members:/);
+		assert.match(judgeRecorded('etcd-1-004/ssh').text, /could not run[^]*\d+ checks:/);
+	});
+
+	it('has no changes of hosts that work, and a difference once', () => {
+		assert.doesNotMatch(judgeRecorded('etcd-1-072/ssh').report.changes.join(), /etcd-[1345]/);
+		assert.equal(judgeRecorded('etcd-1-035/ssh').text.match(/LimitAS is 4/g).length, 1);
+	});
+
+	it('has the steps for five hosts once', () => {
+		const { text, report } = judgeRecorded('etcd-1-010/ssh');
+		assert.match(text, /4\) Repeat steps 1 to 3 on etcd-2, etcd-3, etcd-4 and etcd-5, one host after the other\./);
+		const count = each => each.match(/systemctl start/g).length;
+		assert.deepEqual([count(text), count(toText(report, { details: true }))], [1, 5]);
+	});
+
+	const step = (host, more = {}) => ({ kind: 'run', text: 'Do it.', commands: ['true'], host, ...more });
+	for (const [name, steps] of Object.entries({
+		'have another command': [step('a'), step('b', { commands: ['false'] })],
+		'have another value': [step('a', { text: 'Set the name a.' }), step('b', { text: 'Set the name b.' })],
+		'have a warning of their own': [step('a'), step('b', { warning: 'Writes fail.' })],
+		'have a wait between them': [step('a'), { kind: 'wait', text: 'Wait.' }, step('b')],
+		'discard data': ['a', 'b'].map(host => step(host, { discardsData: true })),
+		'interrupt a member': ['a', 'b'].map(host => step(host, { effect: 'interrupts' })),
+	})) {
+		it(`writes out steps that ${name}`, () => assert.deepEqual(withoutRepeatedSteps(steps), steps));
+	}
+});
