@@ -175,7 +175,23 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 		const snapshot = await saveSnapshot();
 		await createConfigMap('created-later');
 		await cluster.on('cp1', 'kubectl --kubeconfig /etc/kubernetes/admin.conf delete configmap deleted-later');
-		const { stdout } = await runPlan(await cluster.id(), 'snapshot', 'restore', snapshot);
+		const env = { XDG_STATE_HOME: makeTempDir('r') };
+		const options = [
+			'--hosts',
+			cluster.hosts,
+			...cluster.certificates,
+			'--yes',
+			'--cluster',
+			await cluster.id(),
+			'--unlock',
+		];
+		const first = await cluster.quorum(env, 'snapshot', 'restore', snapshot, ...options);
+		const { stdout } = first;
+		assert.doesNotMatch(stdout + first.stderr, /\/registry\/\w*leases\//);
+		// A kubelet can update its Node or a pod at any time. The plan then ends before it replaces anything.
+		const [, printed] = /To continue with a new plan, run: quorum (.*)/.exec(first.stderr) ?? [];
+		const last = printed === undefined ? first : await cluster.quorum(env, ...printed.split(' '));
+		assert.equal(last.code, 0, last.stderr);
 		assert.match(stdout, /Lost: \/registry\/configmaps\/default\/created-later/);
 		assert.match(stdout, /quorum undelete /);
 		for (const node of ['cp1', 'cp2', 'cp3'] as const) {

@@ -202,6 +202,7 @@ describe('A recovery or restore whose cluster has changed since it was created',
 	it('completes a restore while Kubernetes renews its leases @release', async () => {
 		const paused = await signalAt(await startForRestore('static-pod'), saved, 'SIGSTOP');
 		await cluster.etcdctl(['put', '/registry/leases/kube-node-lease/cp-1', 'renewed']);
+		await cluster.etcdctl(['put', '/registry/peerserverleases/apiserver-1', 'renewed']);
 		await cluster.etcdctl(['lease', 'grant', '1']);
 		paused.child.kill('SIGCONT');
 		const { code, stderr } = await paused.ended;

@@ -15,7 +15,7 @@ interface Seen {
 
 /** Whether Kubernetes renews the key constantly, so that a lost write has no effect. */
 export function isRenewed(key: string): boolean {
-	return /^\/registry\/(leases|masterleases|events)\//.test(key);
+	return /^\/registry\/(leases|masterleases|peerserverleases|events)\//.test(key);
 }
 
 /** Whether a restore leaves the key out of its comparisons. API servers note their compactions in `compact_rev_key`. */
