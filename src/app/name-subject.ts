@@ -6,6 +6,8 @@ import type { Finding } from '../model/finding.ts';
 /** A saved text can have any name, and one with a backtick would end its command. */
 const plainName = /^\w[\w.-]*$/;
 
+type Command = readonly [template: string, words: readonly string[] | false];
+
 /**
  * Fills in the placeholders of a remedy that stand for the subject of its finding. A command that removes or replaces a member keeps
  * its own: the member that reports a fault need not be the one that has it.
@@ -24,15 +26,17 @@ export function nameSubject(
 	const { kindName, name, namespace = '' } = subject;
 	const pod = kindName === 'Pod' ? name : (pods?.[0] ?? '');
 	const rollsOut = ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kindName);
-	const commands = new Map([
+	const reading: Command[] = [['describe pod POD --namespace NAMESPACE', ['describe', 'pod', pod]]];
+	const changing: Command[] = [
 		['uncordon NODE', kindName === 'Node' && ['uncordon', name]],
 		['certificate approve NAME', kindName === 'CertificateSigningRequest' && ['certificate', 'approve', name]],
-		['describe pod POD --namespace NAMESPACE', ['describe', 'pod', pod]],
 		[
 			'rollout undo KIND/NAME -n NAMESPACE',
 			rollsOut && namespace !== '' && ['rollout', 'undo', kindName.toLowerCase(), name],
 		],
-	]);
+	];
+	// Without flags, as for a bundle, a pasted command would change whichever cluster is the current one.
+	const commands = new Map(flags.length > 0 ? [...reading, ...changing] : reading);
 	const scope = namespace === '' ? [] : [namespace];
 	const named = remedy.replace(/(?<=`)kubectl ([^`]+)/g, (command, args: string) => {
 		const words = commands.get(args);

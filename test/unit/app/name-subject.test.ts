@@ -31,7 +31,19 @@ describe('The command in a remedy', () => {
 
 	it('names the host that has the kubeconfig', () => {
 		const subject = { kind: 'object', kindName: 'Node', name: 'w-1' };
-		assert.match(nameSubject(nodeCordoned.remedy, { subject }, { flags: [], host: 'cp-1' }), /^On cp-1: /);
+		assert.match(
+			nameSubject(nodeCordoned.remedy, { subject }, { flags: ['--kubeconfig=admin.conf'], host: 'cp-1' }),
+			/^On cp-1: /,
+		);
+	});
+
+	it('is not ready to change a cluster that it cannot name', () => {
+		const finding = {
+			subject: { kind: 'object', kindName: 'Deployment', name: 'web', namespace: 'shop' },
+			pods: ['web-1'],
+		};
+		assert.equal(nameSubject(rolloutStuck.remedy, finding), rolloutStuck.remedy);
+		assert.match(nameSubject(podNotHealthy.remedy, finding), /describe pod web-1/);
 	});
 
 	it('keeps its placeholder for another kind, an unknown namespace or an odd name', () => {
