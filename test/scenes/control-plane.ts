@@ -568,18 +568,20 @@ export const controlPlaneScenes: readonly Scene[] = [
 			findings: [{ severity: 'error', message: /: 1\. This diagnosis is incomplete/ }],
 		},
 	),
-	scene(requestsRejected, [{ apiServerMetrics: someMetrics }], {
-		name: 'a FlowSchema rejects requests',
-		given: {
-			apiServerMetrics: [
-				metric('apiserver_flowcontrol_rejected_requests_total', 30, {
-					flow_schema: 'catch-all',
-					reason: 'queue-full',
-				}),
-			],
+	scene(
+		requestsRejected,
+		[{ apiServerMetrics: someMetrics }],
+		{
+			name: 'a FlowSchema rejects requests',
+			given: { apiServerMetrics: listRejections(30), apiServerMetricsLater: listRejections(31) },
+			findings: [{ severity: 'warning', message: /30 requests of the.*catch-all/ }],
 		},
-		findings: [{ severity: 'warning', message: /30 requests of the.*catch-all/ }],
-	}),
+		{
+			name: 'the rejections have ended',
+			given: { apiServerMetrics: listRejections(30), apiServerMetricsLater: listRejections(30) },
+			findings: [{ severity: 'info', message: /30 requests/ }],
+		},
+	),
 	scene(
 		etcdCallsSlow,
 		[
@@ -813,3 +815,9 @@ export const controlPlaneScenes: readonly Scene[] = [
 		},
 	),
 ];
+
+function listRejections(count) {
+	return [
+		metric('apiserver_flowcontrol_rejected_requests_total', count, { flow_schema: 'catch-all', reason: 'queue-full' }),
+	];
+}

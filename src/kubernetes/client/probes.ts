@@ -1,7 +1,8 @@
 import { rootOf } from '../../config/analysis/config-tree.ts';
 import { readKubeletFields } from '../../config/upgrade/kubelet-settings.ts';
-import type { KubernetesProbes } from '../../model/facts.ts';
+import type { KubernetesProbes, Sample } from '../../model/facts.ts';
 import { PermissionError } from '../../model/permission.ts';
+import { countRejections, fewestRejections } from '../analysis/components/rejected-requests.ts';
 import { slowCallMs, slowCallsIn } from '../analysis/etcd/etcd-calls.ts';
 import {
 	type ApiServerVersion,
@@ -77,7 +78,7 @@ export function kubernetesProbes(
 		apiServerMetrics: metrics,
 		apiServerMetricsLater: async (signal, onInterim) => {
 			// Only an old outage needs a second look: a run should not wait for it otherwise.
-			if (sampling.windowMs === 0 || slowCallsIn(await metrics(signal), slowCallMs).length === 0) {
+			if (sampling.windowMs === 0 || !hadTrouble(await metrics(signal))) {
 				return [];
 			}
 			onInterim?.([]);
@@ -163,4 +164,9 @@ export function kubeadmConfigIn(configMaps: readonly KubeObject[]): { readonly c
 	}).configs;
 	const ofKubelet = kubelet?.errors.length === 0 && { kubeletFields: readKubeletFields(rootOf(kubelet)) };
 	return { config: { apiVersion: configDocumentsOf(set)[0]?.apiVersion ?? '', fields, ...ofKubelet } };
+}
+
+function hadTrouble(metrics: readonly Sample[]): boolean {
+	const rejections = [...countRejections(metrics).values()];
+	return slowCallsIn(metrics, slowCallMs).length > 0 || rejections.some(count => count >= fewestRejections);
 }

@@ -4,10 +4,11 @@ import { newestOf, sinceStartWords } from '../../analysis/counters.ts';
 import { countAbove, countOf, histogramsOf } from '../../analysis/histogram.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { rateSlowEvents } from '../../analysis/history/rare-events.ts';
 
 const family = 'etcd_debugging_mvcc_db_compaction_total_duration_milliseconds';
 
-/** A slow compaction delays reads and writes. Compactions are rare, so all since the start of the process are judged. */
+/** A slow compaction delays reads and writes. Compactions are rare, so all since the start of the process are judged. Those before the window are only info. */
 export default check({
 	id: 'etcd/slow-compaction',
 	title: 'Compaction is slow',
@@ -35,6 +36,7 @@ export default check({
 				const since = sinceStartWords(newestOf(reply), now);
 				yield {
 					message: t('{0}: {1} of {2} compactions were slow {3}.', labelOf(reply), slow, count, since),
+					severity: rateSlowEvents(reply, family, warnMs),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['auto-compaction-retention'], reply),
 				};

@@ -1,15 +1,17 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
-import { sinceStartWords } from '../../analysis/counters.ts';
+import { newestOf, sinceStartWords } from '../../analysis/counters.ts';
 import type { MetricsWindow } from '../../../model/facts.ts';
 import type { Outcome } from '../../../model/finding.ts';
 import { countAbove, countOf, histogramsOf } from '../../analysis/histogram.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { rateSlowEvents } from '../../analysis/history/rare-events.ts';
 
 /**
  * A slow snapshot keeps the disk busy while it is written, and delays the member that receives it. Snapshots are too
  * rare for a short window, so all since the start of the process are judged, except the slowest 1 %.
+ * Those before the window are only info.
  */
 export default check({
 	id: 'etcd/slow-snapshot',
@@ -34,43 +36,34 @@ export default check({
 	*run({ metrics, now }, { receiveMs, saveMs }) {
 		for (const reply of yield* answered(metrics, 'metrics')) {
 			const since = sinceStartWords(reply.answer.first, now);
-			const received = yield* slowOf(reply, 'etcd_snap_db_save_total_duration_seconds', receiveMs);
-			if (received && received.slow > received.count / 100) {
-				yield problemOf(
-					reply,
-					t(
-						'{0}: {1} of {2} snapshots were slow to receive {3}.',
-						labelOf(reply),
-						received.slow,
-						received.count,
-						since,
-					),
-				);
-			}
-			const saved = yield* slowOf(reply, 'etcd_snap_fsync_duration_seconds', saveMs);
-			if (saved && saved.slow > saved.count / 100) {
-				yield problemOf(
-					reply,
-					t('{0}: {1} of {2} snapshot file fsyncs were slow {3}.', labelOf(reply), saved.slow, saved.count, since),
-				);
-			}
+			yield* judgeDurations(reply, 'etcd_snap_db_save_total_duration_seconds', receiveMs, (slow, count) =>
+				t('{0}: {1} of {2} snapshots were slow to receive {3}.', labelOf(reply), slow, count, since),
+			);
+			yield* judgeDurations(reply, 'etcd_snap_fsync_duration_seconds', saveMs, (slow, count) =>
+				t('{0}: {1} of {2} snapshot file fsyncs were slow {3}.', labelOf(reply), slow, count, since),
+			);
 		}
 	},
 });
 
-function* slowOf(
+function* judgeDurations(
 	reply: Answered<MetricsWindow>,
 	family: string,
 	limitMs: number,
-): Generator<Outcome, { readonly slow: number; readonly count: number } | undefined> {
-	const [histogram] = histogramsOf(reply.answer.second ?? reply.answer.first, family);
+	describe: (slow: number, count: number) => string,
+): Generator<Outcome> {
+	const [histogram] = histogramsOf(newestOf(reply), family);
 	if (!histogram) {
 		yield { unknown: t('The metrics of {0} do not include {1}.', labelOf(reply), family) };
-		return undefined;
+		return;
 	}
-	return { slow: countAbove(histogram, limitMs / 1000), count: countOf(histogram) };
-}
-
-function problemOf(reply: Answered<MetricsWindow>, message: string): Outcome {
-	return { message, subject: subjectOf(reply), anchor: etcdFlagAnchor(['data-dir'], reply) };
+	const slow = countAbove(histogram, limitMs / 1000);
+	if (slow > countOf(histogram) / 100) {
+		yield {
+			message: describe(slow, countOf(histogram)),
+			severity: rateSlowEvents(reply, family, limitMs / 1000),
+			subject: subjectOf(reply),
+			anchor: etcdFlagAnchor(['data-dir'], reply),
+		};
+	}
 }

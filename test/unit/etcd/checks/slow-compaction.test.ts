@@ -18,6 +18,11 @@ describe('etcd/slow-compaction', () => {
 		assert.match(finding.message, /m1.*1 of 4 compactions.*since.*process started 24 h ago/);
 	});
 
+	it('warns only of one in the window', () => {
+		const rate = later => onlyFinding(check, watchedFacts(page({ 25600: 1 }), page(later))).severity;
+		assert.deepEqual([rate({ 100: 1, 25600: 1 }), rate({ 25600: 2 })], ['info', 'warning']);
+	});
+
 	it('is unknown without the metric', () => {
 		assert.equal(verdictOf(check, watchedFacts([], [])).kind, 'unknown');
 	});

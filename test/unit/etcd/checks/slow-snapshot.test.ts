@@ -27,6 +27,12 @@ describe('etcd/slow-snapshot', () => {
 		assert.equal(verdictOf(check, watchedFacts(page, page)).kind, 'passed');
 	});
 
+	it('warns only of one in the window', () => {
+		const page = count => pageOf({}, histogram(saved, { 2.048: count }));
+		const rate = later => findingsIn(check, watchedFacts(page(1), page(later)))[0].severity;
+		assert.deepEqual([rate(1), rate(2)], ['info', 'warning']);
+	});
+
 	it('is unknown without the metric', () => {
 		assert.equal(verdictOf(check, watchedFacts([], [])).kind, 'unknown');
 	});
