@@ -61,7 +61,8 @@ const faults: readonly Fault[] = [
 		name: 'an unknown flag in an etcd manifest',
 		node: 'cp2',
 		make: addFlag('etcd', '--quota-backend-byte=8589934592'),
-		until: '! pgrep -x etcd',
+		// A follower probes its peers every 30 s, and logs the refusal only from then on.
+		until: '! pgrep -x etcd && sleep 35',
 		undo: restore('etcd'),
 		at: /cp2\/etc\/kubernetes\/manifests\/etcd\.yaml:15:7/,
 	},

@@ -44,14 +44,16 @@ export async function followOnEachHost(fault: NodeFault, { summary, causes: [cau
 }
 
 async function runCommands(step: ActionStep, place: string): Promise<void> {
-	const node = allNodes.find(name => name === place);
+	const node = allNodes.find((name, index) => [name, `10.77.0.1${index + 1}`].includes(place));
 	assert.ok(node, `No node is named ${place}.`);
 	assert.ok(['manual', 'wait'].includes(step.kind) || step.commands?.length, `No command: ${step.text}`);
 	for (const command of step.commands ?? []) {
 		assert.doesNotMatch(command, changesKernel);
 		const { code, output } = await runInTerminal(node, command);
 		// The commands of a manual step help a person to look, often with journalctl or crictl, which the nodes lack.
-		assert.ok(code === 0 || step.kind === 'manual', `${command}\nended with ${code}:\n${output.slice(-2000)}`);
+		// The check before a replacement must find the damage.
+		const isExpected = step.isProof ? code === 1 : code === 0 || step.kind === 'manual';
+		assert.ok(isExpected, `${command}\nended with ${code}:\n${output.slice(-2000)}`);
 	}
 }
 

@@ -37,7 +37,12 @@ export async function diagnoseFrom(place: Place, args: readonly string[], addres
 		return quorum(['diagnose', ...args], {}, [labScript, 'on', 'cp3', 'sh', '-c', 'shift 2; quorum "$@"', 'sh']);
 	}
 	const hosts = ['--ssh', '10.77.0.11', '10.77.0.12', address, '--ssh-config', sshConfig()];
-	return cluster.quorum({ XDG_STATE_HOME: makeTempDir('state') }, 'diagnose', ...hosts, ...args);
+	const diagnose = (...more: string[]) =>
+		cluster.quorum({ XDG_STATE_HOME: makeTempDir('state') }, 'diagnose', ...hosts, ...args, ...more);
+	const ran = await diagnose();
+	// Three nodes and two diagnoses share the cores, so a login can be late. The user then does what the report says.
+	const [, longer] = /only slow, add `--timeout (\w+)`/.exec(ran.stdout.replace(/\s+/g, ' ')) ?? [];
+	return longer === undefined ? ran : diagnose('--timeout', longer);
 }
 
 export async function reportFrom(place: Place): Promise<NodeReport> {
