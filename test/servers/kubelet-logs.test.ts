@@ -27,15 +27,22 @@ describe('Kubelets that renew their leases @release', function () {
 		const server = await startKubeApiServer();
 		const healthy = await startKubelet(server.pki);
 		const refusing = Object.assign(await startKubelet(server.pki), { refusing: true });
+		const distrusting = Object.assign(await startKubelet(server.pki), { distrusting: true });
 		const foreign = await startKubelet(await makePki(makeTempDir('pki')));
 		const hanging = createServer(socket => socket.on('error', () => socket.destroy()).resume()).listen(0, '127.0.0.1');
-		started.push(server, healthy, refusing, foreign, hanging);
+		started.push(server, healthy, refusing, distrusting, foreign, hanging);
 		await once(hanging, 'listening');
 		healthy.logs.write('kube-apiserver-healthy/kube-apiserver', 'Serving securely');
-		for (const [name, { port }] of Object.entries({ healthy, refusing, foreign, hanging: hanging.address() })) {
+		for (const [name, { port }] of Object.entries({
+			healthy,
+			refusing,
+			distrusting,
+			foreign,
+			hanging: hanging.address(),
+		})) {
 			const [node, , pod] = controlPlaneOf(name, { kubeletPort: port });
 			// Only three logs of each program are read.
-			if (name === 'healthy') pod.metadata.labels.component = 'kube-scheduler';
+			if (name === 'healthy' || name === 'distrusting') pod.metadata.labels.component = 'kube-scheduler';
 			await server.createAll([node, pod, createLease(name)]);
 		}
 		const { report } = await diagnose(['--kubeconfig', server.kubeconfig(), '--window', '0']);
@@ -43,9 +50,10 @@ describe('Kubelets that renew their leases @release', function () {
 		const found = findings.map(({ subject, severity, message }) => [
 			subject.name,
 			severity,
-			/x509|Forbidden|timed out/.exec(message)?.[0],
+			/x509|401|Forbidden|timed out/.exec(message)?.[0],
 		]);
 		assert.deepEqual(found.sort(), [
+			['distrusting', 'error', '401'],
 			['foreign', 'error', 'x509'],
 			['hanging', 'warning', 'timed out'],
 			['refusing', 'error', 'Forbidden'],

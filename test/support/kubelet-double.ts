@@ -27,6 +27,8 @@ export interface KubeletDouble {
 	readonly logs: KubeletLogs;
 	/** Rejects the API server's user, as without kubeadm's role binding. */
 	refusing: boolean;
+	/** Answers requests for logs as with another client CA. */
+	distrusting?: boolean;
 	close(): Promise<void>;
 }
 
@@ -61,6 +63,7 @@ export async function startKubelet(pki: Pki): Promise<KubeletDouble> {
 			}),
 	};
 	server.on('request', (request, response) => {
+		if (double.distrusting) return void response.writeHead(401).end('Unauthorized');
 		if (double.refusing) return void response.writeHead(403, { 'Content-Type': 'text/plain' }).end(refusal);
 		double.logs.respond(new URL(request.url ?? '', 'https://kubelet'), response, name => pods.get(name)?.log);
 	});

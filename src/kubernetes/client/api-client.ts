@@ -240,6 +240,15 @@ export class ApiClient extends ApiReader {
 		if (response.statusCode !== 401) {
 			return response;
 		}
+		// The API server passes on the 401 of a kubelet that does not know its certificate, and then names the resource.
+		const text = /\/log(?:\?|$)/.test(call.path) ? await readAll(response, signal) : '';
+		if (text.includes('pods/log')) {
+			throw new ApiError(
+				401,
+				t('The kubelet does not accept the client certificate of the API server (HTTP 401).'),
+				{},
+			);
+		}
 		response.resume();
 		if (this.access.user.kind === 'exec' && performance.now() - this.#renewedAt > betweenSignInsMs) {
 			this.#renewedAt = performance.now();

@@ -18,7 +18,8 @@ export function findKubeletFailure(error: unknown): PodLog['failure'] {
 	if (!(error instanceof ApiError)) {
 		return undefined;
 	}
-	const [denial] = deniedByKubelet.exec(error.message) ?? [];
+	// A 401 for the user is a SignInError.
+	const denial = error.status === 401 ? error.message : deniedByKubelet.exec(error.message)?.[0];
 	if (denial !== undefined) {
 		return { kind: 'rejected', message: denial };
 	}

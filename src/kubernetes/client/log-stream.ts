@@ -5,6 +5,7 @@ import { yieldToEventLoop } from '../../base/node/yielding.ts';
 import { PermissionError } from '../../model/permission.ts';
 import { errorOf, type ApiClient } from './api-client.ts';
 import { apiCalls } from './calls.ts';
+import { isUserDenied } from './kubelet-failure.ts';
 
 export interface ContainerName {
 	readonly namespace: string;
@@ -78,10 +79,10 @@ export class LogStream {
 	async #readRefusal(response: IncomingMessage): Promise<ExpectedError> {
 		let text = '';
 		await readLines(response, line => (text = `${text} ${line}`.slice(0, maxLineLength)));
-		// The kubelet can also refuse the API server, which no role of the user changes.
-		return response.statusCode === 403 && !text.includes('Forbidden (user=')
+		const error = errorOf({ status: response.statusCode ?? 0, text });
+		return isUserDenied(error)
 			? new PermissionError({ verbs: ['get'], group: '', resource: 'pods/log', namespace: this.#name.namespace })
-			: errorOf({ status: response.statusCode ?? 0, text });
+			: error;
 	}
 
 	/** `sinceTime` is precise to the second, so a response starts with known lines. Several lines can have the same time. */
