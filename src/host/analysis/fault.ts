@@ -5,7 +5,7 @@ import type { Step } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts } from '../../model/facts.ts';
 import { locateLine, type Outcome, type Severity } from '../../model/finding.ts';
-import type { Episode, HostComponent, HostPart } from '../../model/host.ts';
+import type { Episode, HostComponent, HostPart, HostState } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
 import { locateOn } from './locate.ts';
 import { machinesOf, nodeSubject, type Machine, type Place } from './machine.ts';
@@ -43,6 +43,8 @@ interface HostRule<P extends string> extends Omit<Check<'hosts', P>, 'uses' | 'n
 	readonly layer: Layer;
 	/** If one of them was not read, the check is unknown for that host. */
 	readonly reads: readonly HostPart[];
+	/** Says which further fact the host lacks, as in an old recording. The check is then unknown for it. */
+	lacks?(state: HostState): string | undefined;
 	/** For a fault that the cluster can refute: what to read of it, and whether it still allows the fault on this host. */
 	readonly cluster?: {
 		readonly uses: readonly ClusterFact[];
@@ -60,6 +62,7 @@ export type HostCheck = CheckWith<FaultData> & Pick<HostRule<string>, 'layer' | 
 /** Creates a check that judges each host. */
 export function hostCheck<P extends string = never>({
 	reads,
+	lacks,
 	layer,
 	faults,
 	cluster,
@@ -76,7 +79,14 @@ export function hostCheck<P extends string = never>({
 			for (const machine of machines) {
 				const unread = machine.state.unread.filter(({ part }) => reads.includes(part));
 				yield* unread.map(({ reason }) => ({ unknown: unreadInWords(machine, reason) }));
-				const found = cluster?.allows(machine, facts) === false ? [] : [...faults(machine, params, machines)];
+				if (cluster?.allows(machine, facts) === false) {
+					continue;
+				}
+				const lacking = unread.length === 0 ? lacks?.(machine.state) : undefined;
+				if (lacking !== undefined) {
+					yield { unknown: unreadInWords(machine, lacking) };
+				}
+				const found = [...faults(machine, params, machines)];
 				for (const [index, fault] of found.entries()) {
 					const { message, severity = rule.severity, component, place, origin } = fault;
 					const location = origin ? locateLine(origin) : locateOn(machine, place);

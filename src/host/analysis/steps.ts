@@ -52,6 +52,12 @@ export function startAgain(component: HostComponent, machine: Machine): Step[] {
 	return [starting(run(machine, text, ...enabling(service), ['systemctl', 'restart', unit]))];
 }
 
+/** Follows the edit of a manifest whose pod still runs and holds its ports. */
+export function endOldProcess({ process }: HostComponent, machine: Machine): Step[] {
+	const text = t('Then end the old process. A kubelet that has never reached an API server does not stop it.');
+	return process ? [starting(byHand(machine, text, ['kill', String(process.pid)]))] : [];
+}
+
 /** `systemctl status` shows only these many of the journal. */
 const statusLines = 10;
 

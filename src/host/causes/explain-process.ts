@@ -7,7 +7,7 @@ import type { HostComponent, HostState } from '../../model/host.ts';
 import { expiredOn, usersOf } from '../analysis/certificates.ts';
 import { findOutdatedFiles, type ChangedFile } from '../analysis/changes.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand, run, startAgain, starting } from '../analysis/steps.ts';
+import { byHand, endOldProcess, run, startAgain, starting } from '../analysis/steps.ts';
 import { findErrorsOf } from './explain-file.ts';
 import { oldFilesInUse, processSuspended, wrongAddress, type Reason } from './explanation.ts';
 import { locateOn } from '../analysis/locate.ts';
@@ -45,7 +45,6 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 	if (!isPortOpen && flags['listen-metrics-urls']?.includes(`:${probed.port}`)) {
 		return undefined;
 	}
-	const end = t('Then end the old process. A kubelet that has never reached an API server does not stop it.');
 	const flag = ['listen-metrics-urls', isPortOpen ? 'bind-address' : 'secure-port'].find(name => name in flags);
 	return {
 		...wrongAddress(),
@@ -56,7 +55,7 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 		steps: [
 			byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.')),
 			...startAgain(one, machine),
-			...(component === 'kube-apiserver' ? [starting(byHand(machine, end, ['kill', String(process.pid)]))] : []),
+			...(component === 'kube-apiserver' ? endOldProcess(one, machine) : []),
 		],
 	};
 }

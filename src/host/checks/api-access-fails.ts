@@ -1,5 +1,6 @@
 import { hostCheck } from '../analysis/fault.ts';
 import { reportOngoingErrors } from '../analysis/logged-faults.ts';
+import { findStandaloneKubelet } from '../analysis/standalone-kubelet.ts';
 
 /** The kubelet and the controllers pass their own health checks without the API server. Only their logs show that they can do nothing. */
 export default hostCheck({
@@ -9,5 +10,5 @@ export default hostCheck({
 	severity: 'error',
 	layer: 'api-server',
 	reads: ['logs'],
-	faults: machine => reportOngoingErrors(machine, 'access'),
+	faults: machine => [...reportOngoingErrors(machine, 'access'), ...findStandaloneKubelet(machine)],
 });

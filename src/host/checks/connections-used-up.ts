@@ -17,6 +17,10 @@ export default hostCheck({
 	severity: 'error',
 	layer: 'etcd',
 	reads: ['processes'],
+	lacks(state) {
+		const process = componentIn(state, 'etcd')?.process;
+		return process && !process.openFiles ? t('The open files of etcd were not counted.') : undefined;
+	},
 	cluster: {
 		uses: ['statuses'],
 		// The count includes other files, so it is reached a little before the limit for clients.

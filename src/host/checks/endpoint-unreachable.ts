@@ -2,11 +2,11 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { adminKubeconfig, kubeconfigOf } from '../analysis/certificates.ts';
-import { hostCheck, type Fault } from '../analysis/fault.ts';
+import { hostCheck } from '../analysis/fault.ts';
 import { explainLastRun } from '../analysis/last-log.ts';
-import { componentIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand } from '../analysis/steps.ts';
-import { findEndpointFault, isClosedHere } from '../connections/endpoint-fault.ts';
+import { type Machine } from '../analysis/machine.ts';
+import { findEndpointFault } from '../connections/endpoint-fault.ts';
+import { compareEtcdUrls } from '../connections/etcd-urls.ts';
 import { findServerFaults } from '../connections/server-faults.ts';
 import { withUntested } from '../connections/untested.ts';
 
@@ -19,7 +19,7 @@ const check = hostCheck({
 	reads: ['certificates'],
 	*faults(machine, _params, all) {
 		const { state } = machine;
-		yield* wrongEtcdPort(machine);
+		yield* compareEtcdUrls(machine);
 		const used = [adminKubeconfig(state), ...state.components.map(each => kubeconfigOf(each, state))];
 		const withServer = used.filter(each => each !== undefined).filter(({ server }) => server !== undefined);
 		for (const alike of Map.groupBy(withServer, each => each.server).values()) {
@@ -53,25 +53,6 @@ const check = hostCheck({
  * work. An API server in turn needs etcd and the kubelets.
  */
 export default withUntested(['endpoint', 'api-server', 'etcd-client', 'kubelet'], check);
-
-/** The etcd of this host works, but not at the URLs of the API server. */
-function* wrongEtcdPort(machine: Machine): Generator<Fault> {
-	const { name, state } = machine;
-	const [etcd, server] = [componentIn(state, 'etcd'), componentIn(state, 'kube-apiserver')];
-	const [urls, served] = [server?.flags['etcd-servers'], etcd?.flags['listen-client-urls']];
-	if (!server || urls === undefined || served === undefined || etcd?.health?.outcome !== 'ok') {
-		return;
-	}
-	if (urls.split(',').every(url => isClosedHere(url, state))) {
-		yield {
-			message: t('The API server on {0} uses {1}, but etcd listens on {2}.', name, urls, served),
-			because: t('--etcd-servers is {0}, where nothing listens', urls),
-			place: placeOfFlag(server, state, 'etcd-servers'),
-			breaks: [server],
-			steps: [byHand(machine, t('Set --etcd-servers to one of these URLs: {0}.', served))],
-		};
-	}
-}
 
 /** The last error of a process weighs more than a test of its server. */
 function endsWithOwnError(one: HostComponent, state: HostState): boolean {

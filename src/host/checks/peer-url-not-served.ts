@@ -18,6 +18,11 @@ export default hostCheck({
 	severity: 'warning',
 	layer: 'setup',
 	reads: ['files', 'data', 'ports'],
+	lacks(state) {
+		// K3s and RKE2 choose the peer URLs themselves.
+		const isNeeded = componentIn(state, 'etcd')?.process !== undefined && !state.rancher;
+		return isNeeded && !state.etcdData?.members ? t('The member list in the database was not read.') : undefined;
+	},
 	*faults(machine, _params, all) {
 		const { name, state } = machine;
 		const etcd = componentIn(state, 'etcd');

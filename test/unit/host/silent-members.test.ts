@@ -48,6 +48,21 @@ describe('The open files of etcd', () => {
 	});
 });
 
+describe('A check of a host that lacks its fact', () => {
+	const removals = {
+		'peer-url-not-served': ({ state }) => delete state.etcdData.members,
+		'connections-used-up': ({ one }) => delete one.process.openFiles,
+	};
+	for (const [name, remove] of Object.entries(removals)) {
+		it(`is unknown (${name})`, () => {
+			const { report } = judge(`host-${name}`, facts =>
+				facts.hosts.forEach(host => remove(findComponent(facts, host.name, 'etcd'))),
+			);
+			assert.equal(report.verdicts.find(({ check }) => check === `host/${name}`).verdict.kind, 'unknown');
+		});
+	}
+});
+
 describe('The log of a member', () => {
 	it('gives the error of a panic that its last line leaves out', () => {
 		assert.match(judge('wal-directory-is-mounted').causes[0].because, /\/var\/lib\/etcd\/wal: device or resource busy/);
