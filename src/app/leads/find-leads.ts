@@ -48,7 +48,14 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 }
 
 /** A change of a component can break that component and those above it. Everything needs an API server. Nodes that work are left out. */
-function canHaveCaused({ kind, layer = 'host', node }: Change, { parts, suspects }: Trouble): boolean {
+function canHaveCaused(
+	{ kind, layer = 'host', node, components = [] }: Change,
+	{ parts, lowest, suspects }: Trouble,
+): boolean {
+	// A start matters only to peers, such as the other members of etcd.
+	if (kind === 'start' && !components.includes(parts[0]?.component ?? 'etcd')) {
+		return false;
+	}
 	if (node !== undefined && suspects.length > 0 && parts.every(part => part.node !== node)) {
 		return false;
 	}
@@ -62,7 +69,7 @@ function canHaveCaused({ kind, layer = 'host', node }: Change, { parts, suspects
 		return false;
 	}
 	const height = layerHeight(layer);
-	return height <= layerHeight('api-server') || parts.some(part => height <= layerHeight(part.layer));
+	return height <= layerHeight('api-server') || lowest.some(part => height <= layerHeight(part.layer));
 }
 
 /** The error that recurs, what differs, and what changed. A lead without facts is left out. */

@@ -128,13 +128,23 @@ function weigh(difference: Difference, cause: ExplainedCause, errors: readonly s
 
 function describeSuspect(item: LeadItem, difference: Difference): Suspect {
 	const { text, location, nodes = [] } = item;
+	const alias =
+		nodes.length === 1 && item.expected?.split(ownAlias).length === 2 ? findUsedAlias(difference) : undefined;
+	const correction = describeCorrection(item, difference).replaceAll(ownAlias, alias ?? ownAlias);
 	const sentences = [
-		describeCorrection(item, difference),
-		...(item.expected?.includes(ownAlias) ? [t('{0} stands for the name or address of the node.', ownAlias)] : []),
+		correction,
+		...(correction.includes(ownAlias) ? [t('{0} stands for the name or address of the node.', ownAlias)] : []),
 		...(/\/systemd\//.test(location?.file ?? '') ? [t('Then run `systemctl daemon-reload`.')] : []),
 		...(nodes.length > 1 ? [t('Change one node at a time.')] : []),
 	];
 	return { evidence: t('This difference fits the error: {0}', text), advice: sentences.join(' '), location };
+}
+
+/** A node has several names and addresses, so only the present value shows which one is meant. Only IPv4 fits into every URL as it is. */
+function findUsedAlias({ own, sheet }: Difference): string | undefined {
+	const isUsed = (alias: string): boolean => neutralize(own?.value ?? '', { aliases: [alias] }).includes(ownAlias);
+	const [only, ...others] = new Set(sheet.aliases.filter(isUsed));
+	return others.length === 0 && /^[\d.]+$/.test(only ?? '') ? only : undefined;
 }
 
 function describeCorrection(

@@ -1,9 +1,12 @@
 import { MiB } from '../../base/bytes.ts';
+import { whoIs } from './alarms.ts';
 import { ofCluster } from './cluster.ts';
 import type { Facts, From, Status } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
 import { quotaOf } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
 import { newestOf, sampleValue } from './counters.ts';
+import { votersOf } from './quorum.ts';
 
 export interface Space {
 	readonly from: From;
@@ -47,4 +50,16 @@ export function sizesInMetrics(metrics: Facts['metrics']): Space[] {
 			? [{ from, sizeBytes, inUseBytes, quotaBytes, isFull: sizeBytes > fullShare * quotaBytes }]
 			: [];
 	});
+}
+
+/** The voters that raised NOSPACE and may still be full. The sizes of the others say nothing about them: each has its own quota. */
+export function findUnmeasured(facts: Partial<Facts>, findings: readonly Finding[]): From[] {
+	const { statuses = [], memberLists = [] } = facts;
+	const hasRaised = (id: string): boolean =>
+		findings.some(
+			({ check, subject }) => check === 'etcd/alarm-nospace' && subject.kind === 'member' && subject.id === id,
+		);
+	return votersOf({ ...facts, statuses, memberLists })
+		.filter(({ member, state }) => (state === 'not-asked' || state === 'silent') && hasRaised(member.id))
+		.map(({ member }) => whoIs(member.id, { statuses, memberLists }));
 }

@@ -88,7 +88,10 @@ function isHealthy({ member, state }: Voter, { linearizableReads }: StateFacts):
 }
 
 /** A denied read does not show whether reads work, nor does a single endpoint if the other members may have quorum. */
-function readsOf({ linearizableReads, statuses }: StateFacts, voters: readonly Voter[]): ClusterState['reads'] {
+function readsOf(
+	{ linearizableReads, statuses, hosts = [] }: StateFacts,
+	voters: readonly Voter[],
+): ClusterState['reads'] {
 	const reads = ofCluster(linearizableReads, statuses);
 	if (answersOf(reads).length > 0) {
 		return 'work';
@@ -100,6 +103,11 @@ function readsOf({ linearizableReads, statuses }: StateFacts, voters: readonly V
 	}
 	// If no host responded at all, the fault can be between this machine and the cluster.
 	if (answersOf(statuses).length === 0 && silent.every(isOutOfReach)) {
+		return 'unknown';
+	}
+	// From a member's own host, a majority without a route looks the same whether it is down or works on its own.
+	const isFromMember = hosts.length === 1 && hosts.every(host => 'state' in host && !('isFollowUp' in host));
+	if (isFromMember && silent.filter(isOutOfReach).length >= quorumOf(voters.length || silent.length)) {
 		return 'unknown';
 	}
 	// A member that was not queried may serve reads.

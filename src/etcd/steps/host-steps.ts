@@ -32,7 +32,10 @@ export function diagnoseMembers(text: string, members: readonly StepMember[]): M
 export function findWhyDown(members: readonly StepMember[], isStopped = true): ManualStep {
 	const text = isStopped
 		? t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', names(members))
-		: t('Find out whether {0} runs. If it does, fix the network or the firewall, and skip the start.', names(members));
+		: t(
+				'Find out whether etcd runs on {0}. If it does, fix the network or the firewall, and skip the start.',
+				names(members),
+			);
 	return diagnoseMembers(text, members);
 }
 

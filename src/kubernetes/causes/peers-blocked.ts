@@ -13,6 +13,7 @@ import { presentLines } from '../../host/analysis/last-log.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { cureFaults } from '../../host/connections/steps.ts';
 import { describeFaults, groupByKind, isOfNetwork, nameTarget, type Faults } from '../../host/connections/words.ts';
+import { parseLogLine } from '../../logs/log-line.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import { findConnectionFaults, type ConnectionFault } from '../../model/connections/faults.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -93,11 +94,10 @@ function quoteRefusal([{ kind, connection }]: Faults, machines: readonly Machine
 		kind === 'certificate-refused' ? machines.find(({ name }) => name === connection.target)?.state : undefined;
 	const etcd = state && componentIn(state, 'etcd');
 	const error = (etcd ? presentLines(etcd, state) : [])
-		.map(line => /rejected connection on peer.*"error":"((?:\\.|[^"\\])*)"/.exec(line)?.[1] ?? '')
+		.filter(line => line.includes('rejected connection on peer'))
+		.map(line => String(parseLogLine(line)?.fields['error']))
 		.findLast(text => /x509|does not match|authentication failed/.test(text));
-	return error === undefined
-		? []
-		: [t('etcd on {0} rejects a peer: {1}', nameTarget(connection), wholeMessage(error.replaceAll('\\"', '"')))];
+	return error === undefined ? [] : [t('etcd on {0} rejects a peer: {1}', nameTarget(connection), wholeMessage(error))];
 }
 
 function describeTest({ from, connection: { url, detail = '' } }: ConnectionFault): string {

@@ -59,8 +59,12 @@ function readEvents(facts: Partial<Facts>, object: ObjectReference): LoggedError
 	const events = (groupWarnings(kubeEvents?.objects ?? []).get(object.namespace) ?? []).filter(
 		each => now - each.last < presentMs && isOwned(each.object, object) && !hasEnded(each, facts),
 	);
-	return events
-		.sort((a, b) => b.count - a.count)
+	const byMessage = Map.groupBy(
+		events.toSorted((a, b) => b.count - a.count),
+		({ message }) => message,
+	);
+	return [...byMessage.values()]
+		.flatMap(alike => alike.slice(0, 1))
 		.slice(0, 2)
 		.map(each => {
 			const { kind, name, namespace } = each.object;

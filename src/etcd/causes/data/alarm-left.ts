@@ -1,5 +1,5 @@
 import { nameOf } from '../../analysis/names.ts';
-import { sizesOf } from '../../analysis/space.ts';
+import { findUnmeasured, sizesOf } from '../../analysis/space.ts';
 import { formatBytes } from '../../../base/bytes.ts';
 import { cause } from '../../../engine/cause.ts';
 import { t } from '../../../base/localize.ts';
@@ -14,12 +14,18 @@ export default cause({
 	title: 'NOSPACE alarm is still active, although space was freed',
 	isProved: true,
 	needs: ['statuses', 'metrics', 'now'],
+	uses: ['memberLists'],
 	explains: ['etcd/alarm-nospace', 'etcd/health-failing', 'etcd/proposals-failing', 'etcd/requests-failing'],
 	*find(facts, findings) {
 		const alarm = findings.find(({ check }) => check === 'etcd/alarm-nospace');
 		const sizes = sizesOf(facts);
 		// A member that is still full would raise the alarm again.
-		if (!alarm || sizes.length === 0 || sizes.some(({ isFull }) => isFull)) {
+		if (
+			!alarm ||
+			sizes.length === 0 ||
+			sizes.some(({ isFull }) => isFull) ||
+			findUnmeasured(facts, findings).length > 0
+		) {
 			return;
 		}
 		yield {

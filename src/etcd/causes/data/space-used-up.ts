@@ -1,3 +1,4 @@
+import type { Proposed } from '../../../engine/candidate.ts';
 import { newestOf, sampleValue } from '../../analysis/counters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { objectsByResource } from '../../analysis/load-by-resource.ts';
@@ -5,14 +6,15 @@ import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { readRunningFlags } from '../../analysis/process/running-flags.ts';
 import { atLeastAdvised } from '../../analysis/quota-proposal.ts';
 import { namesOf } from '../../../base/name-list.ts';
-import { fitsAfterDefragmentation, sizesInMetrics, sizesOf, type Space } from '../../analysis/space.ts';
+import { findUnmeasured, fitsAfterDefragmentation, sizesInMetrics, sizesOf, type Space } from '../../analysis/space.ts';
 import { formatBytes, GiB } from '../../../base/bytes.ts';
 import { cause } from '../../../engine/cause.ts';
-import type { Facts } from '../../../model/facts.ts';
+import type { Facts, From } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { stepMember } from '../../analysis/votes.ts';
+import { diagnoseMembers } from '../../steps/host-steps.ts';
 import {
 	allVoters,
 	askForSpaceAccess,
@@ -56,6 +58,7 @@ export default cause({
 			: sizes.filter(({ from }) => findingsAbout(near, [from]).length > 0);
 		const [first] = full;
 		if (!first) {
+			yield* explainUnmeasured(findUnmeasured(facts, findings));
 			return;
 		}
 		const isAll = full.length === sizes.length && full.length > 1;
@@ -83,6 +86,23 @@ export default cause({
 		};
 	},
 });
+
+function explainUnmeasured(members: readonly From[]): Proposed[] {
+	const names = namesOf(members.map(nameOf));
+	return members.slice(0, 1).map(first => ({
+		because: t('{0} raised the NOSPACE alarm', names),
+		evidence: [
+			t(
+				'The database size and the quota of {0} were not read. If they leave no space, a disarmed alarm returns.',
+				names,
+			),
+		],
+		action: [diagnoseMembers(t('Find out how much space is left on {0}.', names), members.map(stepMember))],
+		isProved: false,
+		impact: 'writes',
+		anchor: etcdFlagAnchor(['quota-backend-bytes'], first),
+	}));
+}
 
 function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	return t(

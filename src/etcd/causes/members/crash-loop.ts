@@ -30,6 +30,10 @@ export default manualCause({
 		const isLost =
 			findings.some(({ check }) => check === 'etcd/quorum-lost') || looping.length === facts.statuses?.length;
 		const hasEnded = looping.some(({ endsSeen = 0 }) => endsSeen > 0);
+		const down = findings.filter(({ check }) => check === 'etcd/member-unreachable');
+		// Restarts that only a peer has counted can be over. The missing vote is that of the member that is down now.
+		const isSecondary =
+			!hasEnded && down.length > 0 && members.every(each => findingsOfMember(down, each).length === 0);
 		const fix = t(
 			'Fix what ends {0}. If its log shows no error, check for an out-of-memory kill and a failed liveness probe. Keep its data, and do not restart other members meanwhile.',
 			names,
@@ -55,6 +59,7 @@ export default manualCause({
 			impact: isLost ? 'outage' : 'workloads',
 			anchor: etcdFlagAnchor(['data-dir'], first.member),
 			explains: exceptOthersDown(followingFrom(findings, members, { statuses: [], ...facts }), members),
+			...(isSecondary && { impact: 'redundancy', explains: signs }),
 		};
 	},
 });

@@ -35,7 +35,7 @@ export default check({
 			const homes = new Set(present.filter(pod => componentOf(pod) === component).map(nodeNameOf));
 			for (const node of nodes.objects.filter(each => belongsOn(component, each, nodes.objects))) {
 				if (!homes.has(node.metadata.name)) {
-					yield problemWith(node, t('{0} does not run {1}.', called(node), component), {
+					yield problemWith(node, t('{0} has no pod of {1}.', called(node), component), {
 						anchor: flagAnchor(component),
 					});
 				}

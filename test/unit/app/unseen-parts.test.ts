@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { toErrorItem } from '../../../src/app/leads/lead-words.ts';
+import { findComponent, judgeRecorded } from '../../support/judged-drills.ts';
+
+describe('What a diagnosis has not seen', () => {
+	it('is not free space, if the member that raised NOSPACE was not queried', () => {
+		const [{ cause, because, action }] = judgeRecorded('servers/full-member-without-pod').causes;
+		assert.equal(cause, 'etcd/space-used-up');
+		assert.match(because, /^cp1 /);
+		assert.doesNotMatch(action, /disarm/i);
+	});
+
+	it('is no outage, if a host has no route to the majority', () => {
+		assert.equal(judgeRecorded('etcd-1-031/node').report.state.reads, 'unknown');
+		assert.equal(judgeRecorded('etcd-1-007/node').report.state.reads, 'unknown');
+		assert.equal(judgeRecorded('etcd-1-031/node', facts => delete facts.hosts).report.state.reads, 'fail');
+	});
+
+	it('is no crash that goes before a member which is down now', () => {
+		assert.equal(judgeRecorded('etcd-1-086/endpoints').causes[0].cause, 'etcd/member-down');
+	});
+});
+
+describe('The hints beside a cause', () => {
+	it('leave out the start of another program', () => {
+		assert.doesNotMatch(judgeRecorded('kubeadm-4-018/ssh').report.changes.join(), /started/);
+	});
+
+	it('have the address that the node already uses in place of a placeholder', () => {
+		const [{ action }] = judgeRecorded('kubeadm-8-028/ssh').causes;
+		assert.match(action, /to https:\/\/127\.0\.0\.1:2379,https:\/\/10\.78\.0\.11:2379/);
+	});
+
+	it('say which rejected connections can be those of Quorum', () => {
+		const isMarked = line => toErrorItem({ line, count: 9, component: 'etcd' }, 0).text.includes('each diagnosis');
+		assert.deepEqual(["tls: client didn't provide a certificate", 'tls: bad certificate'].map(isMarked), [true, false]);
+	});
+
+	it('quote an event once', () => {
+		const { leads } = judgeRecorded('kubeadm-4-013/ssh').report;
+		assert.equal(leads.find(({ kind }) => kind === 'error').items.length, 1);
+	});
+});
+
+describe('A kubelet in standalone mode', () => {
+	const findReason = edit =>
+		judgeRecorded('kubeadm-8-002/ssh', facts => edit(findComponent(facts, 'cp-1', 'kubelet'))).causes[0].because;
+
+	it('is the cause only on a host that has joined, and until its next start', () => {
+		const edits = [
+			() => undefined,
+			({ state }) => (state.kubeconfigs = []),
+			({ one }) => one.log.lines.push('"Attempting to sync node with API server"'),
+		];
+		assert.deepEqual(
+			edits.map(edit => findReason(edit).includes('without --kubeconfig')),
+			[true, false, false],
+		);
+	});
+});
