@@ -175,8 +175,9 @@ function withVote(steps: readonly ManualStep[], { member }: StoppedComponent, fa
 		return [...steps];
 	}
 	const listed = currentMembers(facts).find(({ name }) => name === member);
+	const state = stateOf(facts);
 	const warning =
-		stateOf(facts)?.reads === 'fail'
+		state && state.reads !== 'work'
 			? t(
 					'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 				)
