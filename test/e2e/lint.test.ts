@@ -110,7 +110,8 @@ for (const host of ['extension host', 'web worker host'] as const) {
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
 			await window.runCommand('File: Save');
 			const deadline = Date.now() + 30_000;
-			while (readFileSync(file, 'utf8') === broken && Date.now() < deadline) {
+			// VS Code empties a file before it writes it.
+			while (readFileSync(file, 'utf8') !== fixed && Date.now() < deadline) {
 				await new Promise(resolve => setTimeout(resolve, 100));
 			}
 			assert.equal(readFileSync(file, 'utf8'), fixed);
