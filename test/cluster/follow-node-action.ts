@@ -65,7 +65,8 @@ async function doForPlan(node: NodeName, asked: string): Promise<void> {
 		await onNode(node, `${stop}; mv /var/lib/etcd/member "$(mktemp -d)"`);
 		return;
 	}
-	const edits = flags.map(flag => `-e 's|${flag.split('=')[0]}=.*|${flag}|'`).join(' ');
+	// A recovery puts a list of members in quotes.
+	const edits = flags.map(flag => `-e 's|${flag.split('=')[0]}=[^"]*|${flag}|'`).join(' ');
 	await onNode(node, `sed -i ${edits} /root/etcd.yaml; mv /root/etcd.yaml manifests/; systemctl restart kubelet`);
 }
 
