@@ -1,4 +1,4 @@
-import { sampleValue } from '../../../etcd/analysis/counters.ts';
+import { isRestarted } from '../../../etcd/analysis/counters.ts';
 import {
 	countAbove,
 	countOf,
@@ -38,19 +38,13 @@ export function slowCallsIn(metrics: readonly Sample[], limitMs: number): SlowCa
 	});
 }
 
-/** The requests between two samples. Undefined if these are not of one process. */
+/** The requests between two samples. Undefined if these are not of one process, as behind a load balancer. */
 export function findRecentCalls(before: readonly Sample[], after: readonly Sample[]): Histogram | undefined {
 	const newest = mergedOf(callsIn(after));
-	return newest && isSameProcess(before, after) ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
+	return newest && !isRestarted(before, after) ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
 }
 
 /** One slow request happens on any busy machine. */
 export function areCallsSlow(calls: Histogram, limitMs: number): boolean {
 	return countAbove(calls, limitMs / 1000) > Math.min(countOf(calls) / 2, Math.max(1, countOf(calls) / 100));
-}
-
-/** Behind a load balancer, two samples can come from different API servers. */
-function isSameProcess(before: readonly Sample[], after: readonly Sample[]): boolean {
-	const [started, startedLater] = [before, after].map(metrics => sampleValue(metrics, 'process_start_time_seconds'));
-	return started === startedLater;
 }
