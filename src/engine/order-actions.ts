@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { restoredBy, type ActionStep, type StepMember, type Vote } from '../model/action.ts';
+import { memberOfVote, restoredBy, type ActionStep, type StepMember, type Vote } from '../model/action.ts';
 import { quorumOf } from '../model/agreement.ts';
 
 interface WithSteps {
@@ -53,16 +53,12 @@ function withoutForcing(steps: readonly ActionStep[], votes: readonly Vote[]): r
 		{
 			kind: 'manual',
 			text,
-			members: forcing.map(memberOf),
+			members: forcing.map(memberOfVote),
 			removeFlags: ['--force-new-cluster'],
 			effect: 'interrupts',
 		},
 		...steps,
 	];
-}
-
-function memberOf({ id, name, endpoint }: Vote): StepMember {
-	return { id, name, endpoint };
 }
 
 /** Follows the steps. Before one that would lose quorum, waits for the missing voters; if none is missing, warns. */
@@ -110,6 +106,6 @@ function waitFor(missing: readonly Vote[], interrupted: StepMember): ActionStep 
 			missing.map(({ name }) => name).join(', '),
 			interrupted.name,
 		),
-		members: missing.map(memberOf),
+		members: missing.map(memberOfVote),
 	};
 }

@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import type { ActionStep } from '../model/action.ts';
+import type { ActionStep, StepMember } from '../model/action.ts';
 import type { FoundCause } from '../model/cause.ts';
 import type { Location } from '../model/finding.ts';
 import { actionText } from './action-text.ts';
@@ -13,6 +13,8 @@ export interface Suspect {
 	/** A change that can be undone. */
 	readonly advice: string;
 	readonly location: Location | undefined;
+	/** The working voters that must restart for it. */
+	readonly interrupts: readonly StepMember[];
 }
 
 /** Each costs a comparison of all nodes. */
@@ -39,26 +41,28 @@ function canBeOfSetting(cause: ExplainedCause): boolean {
 		kind === 'wait' || discardsData === true || isProof === true || effect === 'interrupts' || effect === 'stops';
 	// A first step that runs a command can be a backup.
 	const beginsByHand = cause.steps[0]?.kind === 'manual';
+	// The advice becomes part of the edit that a cause with a line begins with, and is guarded with it.
+	const [first, ...others] = cause.steps;
+	const isEdit = cause.location !== undefined && first?.effect === 'interrupts';
+	const steps = isEdit ? [{ ...first, effect: undefined }, ...others] : cause.steps;
 	return (
 		beginsByHand &&
 		cause.impact !== 'load' &&
 		!cause.isUnconfirmed &&
 		!isOfApplications(cause) &&
-		!cause.steps.some(isOrdered)
+		!steps.some(isOrdered)
 	);
 }
 
-function addSuspect(cause: FoundCause, { evidence, advice, location }: Suspect): FoundCause {
+function addSuspect(cause: FoundCause, { evidence, advice, location, interrupts }: Suspect): FoundCause {
 	const [first, ...others] = cause.steps ?? [];
 	const isOfOneHost = others.every(({ host }) => host === undefined || host === first?.host);
+	const place = isOfOneHost && first?.host !== undefined && { host: first.host };
 	// A cause that has a line already asks for an edit.
 	const steps: ActionStep[] =
 		first && cause.location
-			? [{ ...first, text: t('{0} Otherwise: {1}', advice, first.text) }, ...others]
-			: [
-					{ kind: 'manual', text: advice, ...(isOfOneHost && first?.host !== undefined && { host: first.host }) },
-					...(cause.steps ?? []),
-				];
+			? [addInterruption({ ...first, text: t('{0} Otherwise: {1}', advice, first.text) }, interrupts), ...others]
+			: [addInterruption({ kind: 'manual', text: advice, ...place }, interrupts), ...(cause.steps ?? [])];
 	const isOnLine = location?.file === cause.location?.file && location?.line === cause.location?.line;
 	return {
 		...cause,
@@ -68,4 +72,10 @@ function addSuspect(cause: FoundCause, { evidence, advice, location }: Suspect):
 		...(cause.certainty === 'open' && { certainty: 'likely' }),
 		...(location && !isOnLine && { location }),
 	};
+}
+
+function addInterruption(step: ActionStep, interrupts: readonly StepMember[]): ActionStep {
+	const { members = [] } = step;
+	const further = interrupts.filter(({ id }) => members.every(member => member.id !== id));
+	return interrupts.length > 0 ? { ...step, members: [...members, ...further], effect: 'interrupts' } : step;
 }

@@ -1,4 +1,4 @@
-import type { StepBase, StepMember } from './shapes/action-shape.ts';
+import type { StepBase, StepMember, Vote } from './shapes/action-shape.ts';
 
 export type * from './shapes/action-shape.ts';
 export { repairs, type Repair } from './repair.ts';
@@ -60,6 +60,10 @@ export function kubectl(...args: readonly Word[]): Call {
 
 export function onHost(...args: readonly Word[]): Call {
 	return { program: 'host', args };
+}
+
+export function memberOfVote({ id, name, endpoint }: Vote): StepMember {
+	return { id, name, endpoint };
 }
 
 /** The members that vote after these steps because of them, and not those that the steps wait for. */

@@ -2,6 +2,8 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
 import type { Suspect } from '../../engine/suspects.ts';
+import { findVotesAt } from '../../etcd/analysis/votes.ts';
+import { memberOfVote, type StepMember } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { findRecentChanges } from '../recent-changes.ts';
@@ -64,7 +66,19 @@ export function findSuspect(
 		return weight > 0 ? [{ weight, first, others }] : [];
 	});
 	const [best] = weighed.sort((a, b) => b.weight - a.weight);
-	return best && describeSuspect(toDifferenceItem(best.first, best.others), best.first);
+	if (!best) {
+		return undefined;
+	}
+	const interrupts = listWorkingVoters([best.first, ...best.others], facts);
+	return { ...describeSuspect(toDifferenceItem(best.first, best.others), best.first), interrupts };
+}
+
+/** A setting of etcd can break the API server while the member votes. */
+function listWorkingVoters(alike: readonly Difference[], facts: Partial<Facts>): StepMember[] {
+	const aliases = alike.flatMap(({ sheet }) => (sheet.component === 'etcd' ? sheet.aliases : []));
+	return findVotesAt(aliases, facts)
+		.filter(({ state }) => state === 'votes')
+		.map(memberOfVote);
 }
 
 /** The address and the data of a node cannot be read from its peers. Their mode of a file can be less safe. */
@@ -126,7 +140,7 @@ function weigh(difference: Difference, cause: ExplainedCause, errors: readonly s
 	return separates && fits ? 1 : 0;
 }
 
-function describeSuspect(item: LeadItem, difference: Difference): Suspect {
+function describeSuspect(item: LeadItem, difference: Difference): Omit<Suspect, 'interrupts'> {
 	const { text, location, nodes = [] } = item;
 	const alias =
 		nodes.length === 1 && item.expected?.split(ownAlias).length === 2 ? findUsedAlias(difference) : undefined;

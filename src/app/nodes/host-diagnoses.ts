@@ -2,6 +2,7 @@ import { hostOf, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
 import { findDiagnosedHosts } from '../../etcd/steps/host-steps.ts';
+import { listOwnNames } from '../../host/analysis/machine.ts';
 import { findEtcdHosts } from '../../kubernetes/analysis/etcd/known-hosts.ts';
 import { isControlPlane, isReady } from '../../kubernetes/analysis/nodes.ts';
 import { onHost, type Step } from '../../model/action.ts';
@@ -97,12 +98,6 @@ function readLogs(step: Step, names: readonly string[], facts: Partial<Facts>): 
 	const calls = known ? [known] : readLog(installationOf(facts, host?.name), anyTarget(program))[0]?.calls;
 	const text = `${step.text} ${t('Read the end of the log of {0}.', program)}`;
 	return { ...step, text, host: step.host ?? host?.name, calls };
-}
-
-function listOwnNames(host: HostReply): string[] {
-	const { hostname, nodeName, addresses = [] } = 'state' in host ? host.state : {};
-	const login = host.destination?.replace(/^.*@/, '');
-	return [host.name, login, hostname, nodeName, ...addresses].filter(name => name !== undefined);
 }
 
 /** The user can name a host by its name or its address, and the member list and the Nodes have both. */

@@ -1,3 +1,4 @@
+import { hostOf, isLoopback } from '../../base/hosts.ts';
 import type { StepMember, Vote } from '../../model/action.ts';
 import type { Facts, From, Member } from '../../model/facts.ts';
 import { findHealthReply } from '../../model/health-pages.ts';
@@ -39,6 +40,13 @@ export function votesOf({
 		const vote = { ...listedMember(voter.member), state: voteOf(voter, facts) };
 		return forcing.some(({ memberName = vote.name }) => memberName === vote.name) ? { ...vote, isForcing: true } : vote;
 	});
+}
+
+/** The voters on a node with these names and addresses. */
+export function findVotesAt(aliases: readonly string[], facts: Partial<Facts>): Vote[] {
+	return votesOf(facts).filter(
+		({ name, endpoint }) => aliases.includes(name) || (!isLoopback(endpoint) && aliases.includes(hostOf(endpoint))),
+	);
 }
 
 function voteOf(

@@ -103,3 +103,10 @@ export function layerOf({ component }: Pick<HostComponent, 'component'>): Layer 
 	}
 	return ['kubelet', 'k3s', 'rke2'].includes(component) ? 'kubelet' : (known[component] ?? 'controllers');
 }
+
+/** The names and addresses of a host. */
+export function listOwnNames(host: HostReply): string[] {
+	const { hostname, nodeName, addresses = [] } = 'state' in host ? host.state : {};
+	const login = host.destination?.replace(/^.*@/, '');
+	return [host.name, login, hostname, nodeName, ...addresses].filter(name => name !== undefined);
+}

@@ -18,6 +18,11 @@ export function starting<S extends Step>(step: S): S {
 	return { ...step, startsProgram: true };
 }
 
+/** Marks a step that restarts the etcd of its host, so that it waits for the voters which the quorum then needs. */
+export function interruptingEtcd<S extends Step>(step: S): S {
+	return { ...step, effect: 'interrupts' };
+}
+
 export function unitOf({ unit, component }: HostComponent): string {
 	return unit?.name.replace(/\.service$/, '') ?? component;
 }

@@ -25,9 +25,10 @@ export function joinSteps(alike: readonly HostExplanation[]): Step[] {
 		const [root] = own.flatMap(({ components, machine: { state } }) =>
 			components.slice(0, 1).filter(one => one.health?.outcome === 'ok' || refusesProbe(one, state)),
 		);
-		const serves = root?.component === 'kube-apiserver' || root?.component === 'etcd';
+		const restarted = steps.some(({ effect }) => effect === 'interrupts') ? 'etcd' : root?.component;
+		const serves = restarted === 'kube-apiserver' || restarted === 'etcd';
 		const isOwn = steps.length > 0 && steps.every(({ host }) => host === name);
-		const text = t('Wait until {0} on {1} is ready, before you change the next node.', root?.component ?? '', name);
+		const text = t('Wait until {0} on {1} is ready, before you change the next node.', restarted ?? '', name);
 		return serves && isOwn && index < hosts.length - 1 ? [...ordered, { kind: 'wait', text } as const] : ordered;
 	});
 	return hosts.length > 1 ? joined.map(nameHost) : joined;

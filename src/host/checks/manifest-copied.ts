@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { placeOfFlag, podsOf } from '../analysis/machine.ts';
-import { byHand, run, starting } from '../analysis/steps.ts';
+import { byHand, interruptingEtcd, run, starting } from '../analysis/steps.ts';
 import { folderOf } from '../paths.ts';
 
 /** The kubelet reads every file in its manifest folder, also a backup, and runs only one of the pods with the same name. */
@@ -35,6 +35,7 @@ export default hostCheck({
 				run(machine, t('Restart the kubelet, so that it reads the folder again.'), ['systemctl', 'restart', 'kubelet']),
 			);
 			const warning = t('The kubelet then restarts {0} with {1}. Check that file first.', pod.component, original);
+			const hasVote = pod.component === 'etcd' && pod.process !== undefined;
 			yield {
 				message,
 				severity: 'error',
@@ -47,7 +48,7 @@ export default hostCheck({
 				effect: t('Changes to {0} on {1} have no effect', original.replace(/^.*\//, ''), name),
 				explains: ['kubernetes/static-pod-file-differs'],
 				steps: [
-					...(pod.component === 'etcd' && pod.process
+					...(hasVote
 						? [
 								byHand(
 									machine,
@@ -55,7 +56,7 @@ export default hostCheck({
 								),
 							]
 						: []),
-					{ ...move, warning },
+					{ ...(hasVote ? interruptingEtcd(move) : move), warning },
 					// K3s and RKE2 have no unit for it.
 					...(state.rancher ? [] : [restart]),
 				],

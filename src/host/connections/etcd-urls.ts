@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Fault } from '../analysis/fault.ts';
 import { componentIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand, endOldProcess, startAgain } from '../analysis/steps.ts';
+import { byHand, endOldProcess, interruptingEtcd, startAgain } from '../analysis/steps.ts';
 import { isClosedHere } from './endpoint-fault.ts';
 
 /** The etcd of this host works, but not at the URLs of the API server. */
@@ -37,7 +37,11 @@ export function* compareEtcdUrls(machine: Machine): Generator<Fault> {
 			...fault,
 			because: describeSchemes('--listen-client-urls', '--etcd-servers'),
 			place: placeOfFlag(etcd, state, 'listen-client-urls'),
-			steps: [{ ...byHand(machine, text), warning }, ...startAgain(etcd, machine), ...endOldProcess(etcd, machine)],
+			steps: [
+				interruptingEtcd({ ...byHand(machine, text), warning }),
+				...startAgain(etcd, machine),
+				...endOldProcess(etcd, machine),
+			],
 			explains: ['etcd/tls-refused'],
 		};
 	}

@@ -25,6 +25,7 @@ import {
 	serviceStopped,
 	type HostExplanation,
 } from '../../host/causes/explanation.ts';
+import { addInterruptedMember } from '../../host/causes/interrupted-member.ts';
 import { joinSteps, listOtherPlaces, listSameFlags } from '../../host/causes/join-steps.ts';
 import { findUncertifiedNodes } from '../../host/connections/closed.ts';
 import { discardsData } from '../../procedures/intent.ts';
@@ -82,7 +83,8 @@ export default cause({
 					viewFromCluster(one, machine, facts, findings),
 				),
 			)
-			.map(withoutEmptyStart);
+			.map(withoutEmptyStart)
+			.map(each => addInterruptedMember(each, facts));
 		// A member that runs without quorum, and the API server above it, show the fault of the cluster.
 		const mayFollow = explanations.every(({ isSymptom, machine }) => !isSymptom || runsEtcd(machine));
 		for (const [key, alike] of Map.groupBy(explanations, each => identify(each, facts))) {

@@ -1,0 +1,19 @@
+import { findVotesAt } from '../../etcd/analysis/votes.ts';
+import { memberOfVote } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
+import { etcdFlagsOf } from '../../model/rancher.ts';
+import { listOwnNames } from '../analysis/machine.ts';
+import type { HostExplanation } from './explanation.ts';
+
+/** Only the cluster knows which voter a step on a host interrupts. */
+export function addInterruptedMember(explanation: HostExplanation, facts: Partial<Facts>): HostExplanation {
+	const steps = explanation.steps.map(step => {
+		if (step.effect !== 'interrupts' || step.members) {
+			return step;
+		}
+		const { machine } = explanation;
+		const votes = findVotesAt([...listOwnNames(machine), etcdFlagsOf(machine.state)['name'] ?? machine.name], facts);
+		return { ...step, members: votes.filter(({ state }) => state !== 'down').map(memberOfVote) };
+	});
+	return { ...explanation, steps };
+}
