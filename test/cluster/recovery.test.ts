@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { ActionStep } from '../../src/model/action.ts';
+import { allJournals } from '../../src/operations/run/plans.ts';
 import { installQuorum } from './lab-node.ts';
 import { cluster } from './shared-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
@@ -192,6 +194,8 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 		const [, printed] = /To continue with a new plan, run: quorum (.*)/.exec(first.stderr) ?? [];
 		const last = printed === undefined ? first : await cluster.quorum(env, ...printed.split(' '));
 		assert.equal(last.code, 0, last.stderr);
+		assert.equal((await allJournals(join(env.XDG_STATE_HOME, 'quorum'))).length, last === first ? 1 : 2);
+		assert.doesNotMatch(stdout, /No readable database|Stop etcd first/);
 		assert.match(stdout, /Lost: \/registry\/configmaps\/default\/created-later/);
 		assert.match(stdout, /quorum undelete /);
 		for (const node of ['cp1', 'cp2', 'cp3'] as const) {

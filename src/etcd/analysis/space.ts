@@ -6,7 +6,7 @@ import type { Finding } from '../../model/finding.ts';
 import { quotaOf } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
 import { newestOf, sampleValue } from './counters.ts';
-import { votersOf } from './quorum.ts';
+import { votersOf, type Voter } from './quorum.ts';
 
 export interface Space {
 	readonly from: From;
@@ -54,12 +54,21 @@ export function sizesInMetrics(metrics: Facts['metrics']): Space[] {
 
 /** The voters that raised NOSPACE and may still be full. The sizes of the others say nothing about them: each has its own quota. */
 export function findUnmeasured(facts: Partial<Facts>, findings: readonly Finding[]): From[] {
+	return findRaisers(facts, findings, ['not-asked', 'silent']);
+}
+
+/** The voters in one of these states that raised NOSPACE. */
+export function findRaisers(
+	facts: Partial<Facts>,
+	findings: readonly Finding[],
+	states: readonly Voter['state'][],
+): From[] {
 	const { statuses = [], memberLists = [] } = facts;
 	const hasRaised = (id: string): boolean =>
 		findings.some(
 			({ check, subject }) => check === 'etcd/alarm-nospace' && subject.kind === 'member' && subject.id === id,
 		);
 	return votersOf({ ...facts, statuses, memberLists })
-		.filter(({ member, state }) => (state === 'not-asked' || state === 'silent') && hasRaised(member.id))
+		.filter(({ member, state }) => states.includes(state) && hasRaised(member.id))
 		.map(({ member }) => whoIs(member.id, { statuses, memberLists }));
 }

@@ -16,7 +16,7 @@ export function notesOnHosts(hosts: readonly HostReply[]): string[] {
 	return joinSameSentences(notes);
 }
 
-/** The state of the hosts. Undefined if the cluster responded and all components work: then its state says more. */
+/** The state of the hosts. Undefined if the cluster and all hosts responded and all components work: then its state says more. */
 export function summarizeHosts(
 	hosts: readonly HostReply[],
 	state: ClusterState | undefined,
@@ -45,7 +45,8 @@ export function summarizeHosts(
 		return t('The API server could not be queried: {0}', apiGap);
 	}
 	if ((state !== undefined && state.reads !== 'unknown') || kubernetes !== undefined) {
-		return undefined;
+		const unread = hosts.filter(host => 'failure' in host).map(({ name }) => name);
+		return unread.length > 0 ? t('Hosts that could not be read: {0}.', namesOf(unread)) : undefined;
 	}
 	const running = listOf(condition => condition === 'works');
 	return running.length > 0

@@ -2,6 +2,9 @@ import { t } from '../../base/localize.ts';
 import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
 
+/** What a copy can show if etcd wrote while it was made. */
+const ofTornCopy = ['being-written', 'no-database', 'members-unknown'];
+
 /** A sentence for each member whose data a plan does not use. */
 export function unusedMembers(
 	{ kind, from }: Way,
@@ -20,6 +23,10 @@ export function unusedMembers(
 			return [t('{0} is not used: {1}', name, data.kind === 'unknown' ? data.reason : t('it has no etcd data.'))];
 		}
 		const obstacles = [...rank.obstacles, ...(kind === 'start' ? (rank.onlyAlone ?? []) : [])];
+		const isTorn = each.hasLeader === true && obstacles.every(({ kind }) => ofTornCopy.includes(kind));
+		if (obstacles.length > 0 && isTorn && kind === 'restore-snapshot') {
+			return [t('{0} runs and has a leader. The snapshot replaces its data.', name)];
+		}
 		if (obstacles.length > 0) {
 			return [t('{0} is not used: {1}', name, obstacles.map(({ message }) => message).join(' '))];
 		}

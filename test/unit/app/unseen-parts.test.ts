@@ -10,6 +10,22 @@ describe('What a diagnosis has not seen', () => {
 		assert.doesNotMatch(action, /disarm/i);
 	});
 
+	it('is no proof of free space, if that member is down', () => {
+		const [{ cause, certainty, evidence, steps }] = judgeRecorded('servers/etcd-alarm-left').causes;
+		assert.deepEqual([cause, certainty, steps.length], ['etcd/alarm-left', 'likely', 1]);
+		assert.match(evidence[0], /^m2 /);
+	});
+
+	it('is in the first line, if it is a host of a cluster that works', () => {
+		const unread = {
+			name: 'worker-9',
+			destination: 'worker-9',
+			failure: { message: 'No route.', isUnreachable: true },
+		};
+		const { text } = judgeRecorded('nodes/healthy', facts => facts.hosts.push(unread));
+		assert.match(text, /^etcd works\. .*worker-9/);
+	});
+
 	it('is no outage, if a host has no route to the majority', () => {
 		assert.equal(judgeRecorded('etcd-1-031/node').report.state.reads, 'unknown');
 		assert.equal(judgeRecorded('etcd-1-007/node').report.state.reads, 'unknown');

@@ -7,6 +7,7 @@ import { planSummary } from '../../../src/operations/plan-summary.ts';
 import type { HostLook } from '../../../src/operations/recovery/look.ts';
 import { recoveryPlan, type PlanOrder } from '../../../src/operations/recovery/recovery-plan.ts';
 import { restoreRankOf } from '../../../src/operations/recovery/restore-plan.ts';
+import { unusedMembers } from '../../../src/operations/recovery/unused-members.ts';
 import { runbook } from '../../../src/operations/runbook.ts';
 import { lookWith as lookOf } from '../../support/host-answers.ts';
 
@@ -300,5 +301,20 @@ describe('A recovery of kubeadm nodes', () => {
 		const fences = plan.steps.filter(({ id }) => /^(fence|stop-control-plane)-cp[123]$/.test(id));
 		assert.equal(fences.length, 6);
 		assert.ok(fences.every(({ precheck }) => precheck?.kind === 'ssh' && /has no leader/.test(precheck.holds)));
+	});
+});
+
+describe('The note about a member whose copy is torn', () => {
+	const noteOf = (hasLeader: boolean, kind: string) =>
+		unusedMembers(
+			{ kind: 'restore-snapshot' },
+			{ ranking: [{ host: 'cp-1', rank: { obstacles: [{ kind, message: 'Obstacle.' }] } }] },
+			[{ ...assessed('cp-1', lookOf(debian)), hasLeader }],
+		).join();
+
+	it('does not blame its data while it has a leader in this cluster', () => {
+		assert.match(noteOf(true, 'being-written'), /runs and has a leader/);
+		assert.match(noteOf(false, 'being-written'), /Obstacle/);
+		assert.match(noteOf(true, 'other-cluster'), /Obstacle/);
 	});
 });

@@ -1,5 +1,6 @@
+import { namesOf } from '../../../base/name-list.ts';
 import { nameOf } from '../../analysis/names.ts';
-import { findUnmeasured, sizesOf } from '../../analysis/space.ts';
+import { findRaisers, findUnmeasured, sizesOf } from '../../analysis/space.ts';
 import { formatBytes } from '../../../base/bytes.ts';
 import { cause } from '../../../engine/cause.ts';
 import { t } from '../../../base/localize.ts';
@@ -14,7 +15,7 @@ export default cause({
 	title: 'NOSPACE alarm is still active, although space was freed',
 	isProved: true,
 	needs: ['statuses', 'metrics', 'now'],
-	uses: ['memberLists'],
+	uses: ['memberLists', 'peerConnections'],
 	explains: ['etcd/alarm-nospace', 'etcd/health-failing', 'etcd/proposals-failing', 'etcd/requests-failing'],
 	*find(facts, findings) {
 		const alarm = findings.find(({ check }) => check === 'etcd/alarm-nospace');
@@ -28,11 +29,16 @@ export default cause({
 		) {
 			return;
 		}
+		// It takes no writes, so the others can work without the alarm.
+		const down = namesOf(findRaisers(facts, findings, ['down']).map(nameOf));
+		const doubt = t('{0} raised the alarm and is down. If it is still full, the alarm returns after its start.', down);
+		const figures = sizes.map(({ from, sizeBytes, quotaBytes }) =>
+			t('{0} uses {1} of {2}.', nameOf(from), formatBytes(sizeBytes), formatBytes(quotaBytes)),
+		);
 		yield {
 			because: t('the NOSPACE alarm is still active, although there is free space'),
-			evidence: sizes.map(({ from, sizeBytes, quotaBytes }) =>
-				t('{0} uses {1} of {2}.', nameOf(from), formatBytes(sizeBytes), formatBytes(quotaBytes)),
-			),
+			evidence: down === '' ? figures : [doubt, ...figures],
+			isProved: down === '',
 			action: [disarmPlan(facts)],
 			impact: 'writes',
 			...(alarm.anchor && { anchor: alarm.anchor }),

@@ -35,7 +35,7 @@ export default cause({
 	title: 'Database fills its space quota',
 	isProved: true,
 	needs: ['metrics', 'now'],
-	uses: ['statuses', 'apiServerMetrics', 'manifests', 'memberLists', 'hosts'],
+	uses: ['statuses', 'apiServerMetrics', 'manifests', 'memberLists', 'hosts', 'peerConnections'],
 	explains: [
 		'etcd/alarm-nospace',
 		'etcd/quota-near-limit',
