@@ -2,8 +2,7 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
 import type { Suspect } from '../../engine/suspects.ts';
-import { findVotesAt } from '../../etcd/analysis/votes.ts';
-import { memberOfVote, type StepMember } from '../../model/action.ts';
+import { listInterruptedAt } from '../../etcd/analysis/votes.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { findRecentChanges } from '../recent-changes.ts';
@@ -69,16 +68,12 @@ export function findSuspect(
 	if (!best) {
 		return undefined;
 	}
-	const interrupts = listWorkingVoters([best.first, ...best.others], facts);
+	// A setting of etcd can break the API server while the member votes.
+	const aliases = [best.first, ...best.others].flatMap(({ sheet }) =>
+		sheet.component === 'etcd' ? sheet.aliases : [],
+	);
+	const interrupts = listInterruptedAt(aliases, facts);
 	return { ...describeSuspect(toDifferenceItem(best.first, best.others), best.first), interrupts };
-}
-
-/** A setting of etcd can break the API server while the member votes. */
-function listWorkingVoters(alike: readonly Difference[], facts: Partial<Facts>): StepMember[] {
-	const aliases = alike.flatMap(({ sheet }) => (sheet.component === 'etcd' ? sheet.aliases : []));
-	return findVotesAt(aliases, facts)
-		.filter(({ state }) => state === 'votes')
-		.map(memberOfVote);
 }
 
 /** The address and the data of a node cannot be read from its peers. Their mode of a file can be less safe. */

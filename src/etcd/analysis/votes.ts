@@ -1,5 +1,5 @@
 import { hostOf, isLoopback } from '../../base/hosts.ts';
-import type { StepMember, Vote } from '../../model/action.ts';
+import { memberOfVote, type StepMember, type Vote } from '../../model/action.ts';
 import type { Facts, From, Member } from '../../model/facts.ts';
 import { findHealthReply } from '../../model/health-pages.ts';
 import { answersOf, failedReplies, isAnswered } from '../../model/reply.ts';
@@ -42,11 +42,13 @@ export function votesOf({
 	});
 }
 
-/** The voters on a node with these names and addresses. */
-export function findVotesAt(aliases: readonly string[], facts: Partial<Facts>): Vote[] {
-	return votesOf(facts).filter(
-		({ name, endpoint }) => aliases.includes(name) || (!isLoopback(endpoint) && aliases.includes(hostOf(endpoint))),
-	);
+/** The voters that a restart on a node with these names and addresses interrupts. One whose vote is not known may have it. */
+export function listInterruptedAt(aliases: readonly string[], facts: Partial<Facts>): StepMember[] {
+	const isAtNode = ({ name, endpoint }: Vote): boolean =>
+		aliases.includes(name) || (!isLoopback(endpoint) && aliases.includes(hostOf(endpoint)));
+	return votesOf(facts)
+		.filter(vote => vote.state !== 'down' && isAtNode(vote))
+		.map(memberOfVote);
 }
 
 function voteOf(

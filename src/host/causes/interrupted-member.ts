@@ -1,5 +1,4 @@
-import { findVotesAt } from '../../etcd/analysis/votes.ts';
-import { memberOfVote } from '../../model/action.ts';
+import { listInterruptedAt } from '../../etcd/analysis/votes.ts';
 import type { Facts } from '../../model/facts.ts';
 import { etcdFlagsOf } from '../../model/rancher.ts';
 import { listOwnNames } from '../analysis/machine.ts';
@@ -12,8 +11,8 @@ export function addInterruptedMember(explanation: HostExplanation, facts: Partia
 			return step;
 		}
 		const { machine } = explanation;
-		const votes = findVotesAt([...listOwnNames(machine), etcdFlagsOf(machine.state)['name'] ?? machine.name], facts);
-		return { ...step, members: votes.filter(({ state }) => state !== 'down').map(memberOfVote) };
+		const aliases = [...listOwnNames(machine), etcdFlagsOf(machine.state)['name'] ?? machine.name];
+		return { ...step, members: listInterruptedAt(aliases, facts) };
 	});
 	return { ...explanation, steps };
 }

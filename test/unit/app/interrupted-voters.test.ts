@@ -3,6 +3,7 @@ import { leadSources } from '../../../src/app/leads/sources/index.ts';
 import { findSuspect } from '../../../src/app/leads/suspect-setting.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { addSuspects } from '../../../src/engine/suspects.ts';
+import { votesOf } from '../../../src/etcd/analysis/votes.ts';
 import { findComponent, judgeRecorded } from '../../support/judged-drills.ts';
 
 /** A model of a stopped member, on a recording in which it worked. */
@@ -45,18 +46,31 @@ describe('A step on a host that restarts a working voter', () => {
 			assert.equal(atLimit.causes[0].cause, 'etcd/member-down');
 		});
 	}
+
+	it('waits for one host before it changes the next', () => {
+		const judged = judgeRecorded('nodes/healthy', facts => {
+			copyManifest(facts);
+			facts.hosts.unshift(
+				JSON.parse(JSON.stringify(facts.hosts.at(-1)).replaceAll('cp3', 'cp2').replaceAll('10.77.0.13', '10.77.0.12')),
+			);
+		});
+		assert.deepEqual(listGuards(judged, 'host/manifest-copied'), ['interrupts cp2', 'wait', 'interrupts cp3']);
+	});
 });
 
 describe('The correction of a suspect setting of etcd', () => {
-	it('interrupts the member only while it votes', () => {
+	it('interrupts the member only while it may vote', () => {
 		const { facts, causes } = judgeRecorded('kubeadm-8-028/ssh');
 		// A model: the single member gets the peers of another recording of the same fault.
 		const withPeers = JSON.stringify(judgeRecorded('nodes/etcd-scheme').facts).replaceAll('"cp3"', '"cp-1"');
 		const { statuses, memberLists } = JSON.parse(withPeers);
 		const known = { ...facts, statuses, memberLists, statusesLater: [], metrics: [] };
-		const listInterrupted = () =>
-			findSuspect(structuredClone(known), { ...causes[0], action: '' }, leadSources).interrupts.map(({ name }) => name);
+		const listInterrupted = (seen = known) =>
+			findSuspect(structuredClone(seen), { ...causes[0], action: '' }, leadSources).interrupts.map(({ name }) => name);
 		assert.deepEqual(listInterrupted(), ['cp-1']);
+		const unasked = { ...known, health: [], statuses: statuses.filter(({ memberName }) => memberName !== 'cp-1') };
+		assert.equal(votesOf(unasked).find(({ name }) => name === 'cp-1').state, 'unknown');
+		assert.deepEqual(listInterrupted(unasked), ['cp-1']);
 		stopMember(known, 'cp-1');
 		assert.deepEqual(listInterrupted(), []);
 	});
