@@ -10,6 +10,7 @@ import { briefProblem } from './problem-words.ts';
 import { describeSavedState } from './bundle/saved-words.ts';
 import {
 	describeAlreadyDown,
+	describeShortfalls,
 	describeState,
 	describeStateBeside,
 	describeStateWithCause,
@@ -84,7 +85,7 @@ function describeWithoutCause(line: FirstLine, explained: FirstLineInput): strin
 	const { hostSummary } = explained;
 	return hostSummary === undefined
 		? describeState(status, explained)
-		: [...describeStatus(status, explained), hostSummary];
+		: [...describeStatus(status, explained), ...describeShortfalls(status, explained), hostSummary];
 }
 
 function describeCause(cause: ExplainedCause, { status, blocker }: FirstLine, explained: FirstLineInput): string[] {

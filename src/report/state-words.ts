@@ -66,6 +66,15 @@ export function describeState(status: ClusterStatus, cluster: ClusterStates): st
 		: describeStatus(status, cluster);
 }
 
+/** What `describeState` would warn about, for a first line that must not say that the cluster works. */
+export function describeShortfalls(status: ClusterStatus, { state, kubernetes }: ClusterStates): string[] {
+	const isAtLimit = status === 'works' && state?.tolerates === 0 && state.healthy < state.members;
+	return [
+		...(isAtLimit ? [t('One more failure loses quorum.')] : []),
+		...(status === 'works' || status === 'api-server-works' ? describeWorkloads(kubernetes) : []),
+	];
+}
+
 function describeMembers({ healthy, members, notQueried, tolerates, writes, windowMs }: ClusterState): string[] {
 	return [
 		notQueried === undefined

@@ -113,6 +113,16 @@ export function isOutOfReach({ silence }: FailedReply): boolean {
 	return silence.stage === 'tcp' && /E(?:HOST|NET)UNREACH/.test(silence.message);
 }
 
+/** From a member's own host, a majority without a route looks the same whether it is down or works on its own. */
+export function isCutOffFromMajority(
+	failed: readonly FailedReply[],
+	voters: readonly Voter[],
+	hosts: Facts['hosts'] = [],
+): boolean {
+	const isFromMember = hosts.length === 1 && hosts.every(host => 'state' in host && !('isFollowUp' in host));
+	return isFromMember && failed.filter(isOutOfReach).length >= quorumOf(voters.length || failed.length);
+}
+
 /** What the responses prove about quorum: at least `alive` and at most `possible` of `count` voters take part. */
 export interface Attendance {
 	readonly count: number;

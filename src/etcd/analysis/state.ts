@@ -5,7 +5,7 @@ import { readHistories } from './history/member-history.ts';
 import { findLinks } from './links/find-links.ts';
 import { countToleratedFailures } from './links/groups.ts';
 import { listedAs } from './votes.ts';
-import { isDown, isOutOfReach, votersOf, type Voter } from './quorum.ts';
+import { isCutOffFromMajority, isDown, isOutOfReach, votersOf, type Voter } from './quorum.ts';
 import type { ClusterState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findHealthReply, isSameMember, reportsAlarm } from '../../model/health-pages.ts';
@@ -105,9 +105,7 @@ function readsOf(
 	if (answersOf(statuses).length === 0 && silent.every(isOutOfReach)) {
 		return 'unknown';
 	}
-	// From a member's own host, a majority without a route looks the same whether it is down or works on its own.
-	const isFromMember = hosts.length === 1 && hosts.every(host => 'state' in host && !('isFollowUp' in host));
-	if (isFromMember && silent.filter(isOutOfReach).length >= quorumOf(voters.length || silent.length)) {
+	if (isCutOffFromMajority(silent, voters, hosts)) {
 		return 'unknown';
 	}
 	// A member that was not queried may serve reads.

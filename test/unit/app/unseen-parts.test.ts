@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { toErrorItem } from '../../../src/app/leads/lead-words.ts';
+import { findingsOf } from '../../../src/engine/report.ts';
+import { toText } from '../../../src/report/text.ts';
 import { findComponent, judgeRecorded } from '../../support/judged-drills.ts';
 
 describe('What a diagnosis has not seen', () => {
@@ -22,14 +24,28 @@ describe('What a diagnosis has not seen', () => {
 			destination: 'worker-9',
 			failure: { message: 'No route.', isUnreachable: true },
 		};
-		const { text } = judgeRecorded('nodes/healthy', facts => facts.hosts.push(unread));
+		const { text, report } = judgeRecorded('nodes/healthy', facts => facts.hosts.push(unread));
 		assert.match(text, /^etcd works\. .*worker-9/);
+		const state = { ...report.state, healthy: 2, tolerates: 0 };
+		const weakened = toText({ ...report, state, kubernetes: { ...report.kubernetes, unreadyWorkloads: 2 } });
+		assert.match(weakened, /^.*One more failure.* 2 workloads .*worker-9/);
 	});
 
 	it('is no outage, if a host has no route to the majority', () => {
 		assert.equal(judgeRecorded('etcd-1-031/node').report.state.reads, 'unknown');
 		assert.equal(judgeRecorded('etcd-1-007/node').report.state.reads, 'unknown');
 		assert.equal(judgeRecorded('etcd-1-031/node', facts => delete facts.hosts).report.state.reads, 'fail');
+	});
+
+	it('is no reason to recover, if that majority may work', () => {
+		const findRemedy = (edit?) =>
+			findingsOf(judgeRecorded('etcd-1-031/node', edit).report).find(({ check }) => check === 'etcd/quorum-lost')
+				.remedy;
+		assert.match(findRemedy(), /^Restore the network/);
+		assert.match(
+			findRemedy(facts => delete facts.hosts),
+			/recover/,
+		);
 	});
 
 	it('is no crash that goes before a member which is down now', () => {

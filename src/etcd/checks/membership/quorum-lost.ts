@@ -1,7 +1,7 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { ofCluster } from '../../analysis/cluster.ts';
-import { attendanceOf, isDown, isEndedByElection, votersOf } from '../../analysis/quorum.ts';
+import { attendanceOf, isCutOffFromMajority, isDown, isEndedByElection, votersOf } from '../../analysis/quorum.ts';
 import { answersOf, failedReplies } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { composed } from '../../../procedures/remedy.ts';
@@ -30,6 +30,14 @@ export default check({
 		const { count, quorum, alive, possible } = attendanceOf(voters);
 		const found = { subject: { kind: 'cluster' }, anchor: etcdFlagAnchor(['initial-cluster']) } as const;
 		if (count > 0 && possible < quorum) {
+			if (isCutOffFromMajority(failedReplies(reads), voters, facts.hosts)) {
+				yield {
+					...found,
+					message: t('This host has no route to a majority of the {0} voters. They may still have quorum.', count),
+					remedy: t('Restore the network of this host, or diagnose from another member. Do not restore a snapshot.'),
+				};
+				return;
+			}
 			yield {
 				...found,
 				message: voters.some(({ state }) => state === 'not-asked')
