@@ -2,7 +2,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { newestOf, sinceStartWords } from '../../analysis/counters.ts';
 import { formatDuration } from '../../../base/duration.ts';
-import type { Facts, From, Member, MetricsWindow } from '../../../model/facts.ts';
+import type { Facts, From, Member, MetricsWindow, Sample } from '../../../model/facts.ts';
 import type { Outcome } from '../../../model/finding.ts';
 import {
 	countAbove,
@@ -14,14 +14,14 @@ import {
 } from '../../analysis/histogram.ts';
 import { boundsWords, fewestSamples, isSlower, latencyOf } from '../../analysis/latency.ts';
 import { livePeersOf } from '../../analysis/peers.ts';
-import { answered, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
+import { answered, answersOf, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { integerFlag } from '../../../model/flags.ts';
 
 /**
  * Every write waits for a response of a peer, and late heartbeats can cause an election. etcd measures a peer twice in
  * 30 s and smooths the result, so a short window is not enough: all measurements since the start of the process are
- * judged.
+ * judged. While both members read fast, earlier ones are only info.
  */
 export default check({
 	id: 'etcd/slow-peer-round-trip',
@@ -34,6 +34,7 @@ export default check({
 	symptomOf: ['delay'],
 	needs: ['metrics', 'now'],
 	helps: ['memberLists', 'statuses', 'manifests'],
+	uses: ['linearizableReads'],
 	params: {
 		warnMs: {
 			default: 150,
@@ -52,7 +53,8 @@ export default check({
 				const span = sinceStartWords(newestOf(reply), facts.now);
 				const problems = [...judge(way, span, warnMs, heartbeatMs)];
 				const isAboveFile = problems.length === 0 && [...judge(way, span, limitMs, heartbeatMs)].length > 0;
-				yield* isAboveFile ? [aboveFile(way, limitMs)] : problems;
+				const ofPast = isFastNow(way, facts.linearizableReads ?? [], limitMs) && ({ severity: 'info' } as const);
+				yield* isAboveFile ? [aboveFile(way, limitMs)] : problems.map(problem => ({ ...problem, ...ofPast }));
 			}
 			yield* tooFew(latencies.filter(way => !isJudged(way, limitMs)));
 			if (latencies.length === 0) {
@@ -70,13 +72,30 @@ interface PeerLatency {
 }
 
 function peerLatenciesOf(reply: Answered<MetricsWindow>, peers: readonly Member[]): PeerLatency[] {
-	const all = histogramsOf(newestOf(reply), 'etcd_network_peer_round_trip_time_seconds');
 	return peers.map(({ id, name }) => ({
 		reply,
 		peer: name,
 		peerId: id,
-		histogram: all.find(({ labels }) => labels['To'] === id) ?? { labels: {}, buckets: [] },
+		histogram: readRoundTrips(newestOf(reply), id),
 	}));
+}
+
+function readRoundTrips(samples: readonly Sample[], peerId: string): Histogram {
+	const all = histogramsOf(samples, 'etcd_network_peer_round_trip_time_seconds');
+	return all.find(({ labels }) => labels['To'] === peerId) ?? { labels: {}, buckets: [] };
+}
+
+/** The window seldom has a measurement, but the read of a follower includes a round trip to the leader. */
+function isFastNow(
+	{ reply, peerId, histogram }: PeerLatency,
+	reads: Facts['linearizableReads'],
+	limitMs: number,
+): boolean {
+	const readsFast = (id: string | undefined): boolean =>
+		answersOf(reads).some(({ memberId, answer }) => memberId === id && answer.tookMs < limitMs);
+	const before = readRoundTrips(reply.answer.first, peerId);
+	const hasGrown = countBeyond(histogram, limitMs / 1000) > countBeyond(before, limitMs / 1000);
+	return [reply.memberId, peerId].every(readsFast) && !hasGrown && !isAllSlow(histogram, limitMs);
 }
 
 function isJudged({ histogram }: PeerLatency, warnMs: number): boolean {

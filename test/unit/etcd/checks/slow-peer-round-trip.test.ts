@@ -35,6 +35,18 @@ describe('etcd/slow-peer-round-trip', () => {
 		assert.match(finding?.message ?? '', /m1.*to m2.*between 205 ms and 410 ms.*measurements since.*process started/);
 	});
 
+	it('is only info if nothing is slow now', () => {
+		const old = { 0.0016: 80, 0.4096: 20 };
+		const judge = (known, peerReadMs: number) => {
+			const linearizableReads = each(i => ({ tookMs: i === 2 ? peerReadMs : 3 }));
+			return findingsIn(check, factsOf({ ...known, linearizableReads }))[0].severity;
+		};
+		assert.equal(judge(facts(old), 3), 'info');
+		assert.equal(judge(facts(old), 400), 'warning');
+		assert.equal(judge(watchedFacts(page(old), page({ ...old, 0.4096: 21 })), 3), 'warning');
+		assert.equal(judge(facts({ 0.4096: 100 }), 3), 'warning');
+	});
+
 	it('needs a third of a few dozen measurements to be slow', () => {
 		assert.deepEqual(findingsIn(check, facts({ 0.0016: 22, 0.4096: 4 })), []);
 		assert.equal(findingsIn(check, facts({ 0.0016: 16, 0.4096: 10 })).length, 1);
