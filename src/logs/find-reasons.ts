@@ -3,6 +3,7 @@ import type { LogMessage } from '../model/log-facts.ts';
 import { findErrorLayer } from './error-layer.ts';
 import { findLoggedErrors, type LoggedError, type Reading } from './logged-errors.ts';
 import type { KeyedReason, Match } from './reason.ts';
+import { isRetried } from './rules/rule.ts';
 
 export interface FoundReason extends Match {
 	readonly messages: readonly LogMessage[];
@@ -27,15 +28,15 @@ export function findReasons(messages: readonly LogMessage[], reading: Reading, i
 	const errors = findLoggedErrors(messages, reading);
 	const hasExited = messages.some(({ level, isBeforeStart }) => level === 'fatal' && !isBeforeStart);
 	const found = errors.flatMap(({ match, message, messages: own, recurs, hasEnded }): FoundReason[] => {
-		if (!match || (match.rule?.needsRepeat && !recurs)) {
+		if (!match || (match.rule?.counts === 'if-repeated' && !recurs)) {
 			return [];
 		}
 		const { reason, rule } = match;
 		const isFatal = message.level === 'fatal';
 		const isUncertain = !isFatal && reason.isInferred === true && tolerated.test(reason.id);
-		const isEnough = rule ? !rule.isRetried : lasting.test(reason.id) || isVitalPull(reason);
+		const isEnough = rule ? !isRetried(rule) : lasting.test(reason.id) || isVitalPull(reason);
 		const persists = (isEnough || recurs || hasExited) && !hasEnded && !isUncertain;
-		const counts = isFatal || isExcerpt || rule?.outlastsStart === 'once' || persists;
+		const counts = isFatal || isExcerpt || rule?.counts === 'until-restart' || persists;
 		return counts ? [{ reason, rule, messages: own, isFatal, isUncertain }] : [];
 	});
 	const hasFirm = found.some(({ reason, rule }) => rule && !reason.isSymptom && reason.layer !== 'workloads');

@@ -107,10 +107,11 @@ export function withoutLoggerFields(text: string): string {
 /** Whether a later line shows a success. */
 function isOver({ match, message, index }: Entry, messages: readonly LogMessage[]): boolean {
 	const rule = match?.rule;
-	if (message.isBeforeStart && !rule?.outlastsStart) {
+	const outlastsStart = rule?.counts === 'until-restart' || rule?.counts === 'while-logged';
+	if (message.isBeforeStart && !outlastsStart) {
 		return true;
 	}
-	if (rule?.isSoonAfterStart) {
+	if (rule?.counts === 'soon-after-start') {
 		const started = messages.slice(0, index).findLast(({ phase }) => phase !== undefined)?.time;
 		// The latest run decides. Someone who changes a setting also stops the run before it.
 		const rest = messages.slice(index + 1);
@@ -126,7 +127,7 @@ function isOver({ match, message, index }: Entry, messages: readonly LogMessage[
 	const restart = later.findIndex(({ phase }) => phase === 'start');
 	// The next run has read its files again, or has ended with another error.
 	const endsAgain = message.level === 'fatal' && later.slice(restart).some(({ level }) => level === 'fatal');
-	if (restart >= 0 && (rule?.outlastsStart || endsAgain)) {
+	if (restart >= 0 && (outlastsStart || endsAgain)) {
 		return true;
 	}
 	const endedBy = rule?.endedBy ?? (match?.reason.target === 'api-server' ? apiServerWorks : undefined);

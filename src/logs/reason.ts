@@ -142,7 +142,9 @@ function reasonOfRule(
 		isOfClient: rule.isOfClient,
 		needsReplacement: rule.needsReplacement,
 		includesStart: rule.includesStart,
-		flag: (found.groups?.['flag'] ?? (rule.needsEnd && /^--[a-z][\w-]+/.exec(found[0])?.[0]))?.replace(/^-+/, ''),
+		flag: (
+			found.groups?.['flag'] ?? (rule.counts === 'if-fatal' ? /^--[a-z][\w-]+/.exec(found[0])?.[0] : undefined)
+		)?.replace(/^-+/, ''),
 		value: found.groups?.['value'],
 		path: found.groups?.['path'] ?? other.groups?.['path'] ?? pathIn(found.input),
 	};
@@ -207,7 +209,7 @@ function firstMatch(pattern: RegExp, lines: readonly string[]): string[] | undef
 }
 
 function appliesTo(rule: LogRule, { program, isMixed, goesOn }: Writer): boolean {
-	if (rule.needsEnd && goesOn) {
+	if (rule.counts === 'if-fatal' && goesOn) {
 		return false;
 	}
 	if (rule.needsComponent) {

@@ -17,6 +17,7 @@ import { groupsWith, reasonsOf } from '../log-reasons.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
 import { withoutLoggerFields } from '../logged-errors.ts';
 import { matchMessage } from '../reason.ts';
+import { isRetried } from '../rules/rule.ts';
 import { findingsAbout, findingsIn, isAboutPeers, joinLogs, lacksQuorum, symptoms } from './log-findings.ts';
 import { missServer } from './missed-server.ts';
 import { withEffectsOfExit } from './stopped-members.ts';
@@ -157,7 +158,7 @@ function isEffectOfPeers({ log, reason }: ReasonInLog, { id, findings }: Candida
 /** The findings of its own lines, and those that follow from it. */
 function findExplained({ log, reason, rule, messages, isFatal }: ReasonInLog, findings: readonly Finding[]): Finding[] {
 	const breaksMember =
-		isFatal || reason.target === 'etcd-peer' || (rule?.components?.[0] === 'etcd' && !rule.isRetried);
+		isFatal || reason.target === 'etcd-peer' || (rule?.components?.[0] === 'etcd' && !isRetried(rule));
 	const following = [
 		...(breaksMember ? symptoms : []),
 		...(rule?.target === 'etcd' && reason.isSymptom ? ['log/etcd-unreachable'] : []),

@@ -10,7 +10,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			id: 'capi-machine-without-node',
 			pattern: /Machine (\S+) does not have a corresponding Node yet/,
 			layer: 'kubelet',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'Cluster API finds no Node for the Machine {1}',
 			remedy:
 				'If the Node exists, compare its spec.providerID with that of the Machine: the cloud controller manager or the kubelet must set it. Otherwise, read /var/log/cloud-init-output.log on the machine, and run `quorum diagnose` there.',
@@ -20,7 +20,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/(?:cannot|unable to) find (?:a )?node with matching ProviderID|Waiting for a node with matching ProviderID|Waiting for Kubernetes node with matching ProviderID|providerID is empty/i,
 			layer: 'kubelet',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'no Node has the provider ID of the Machine',
 			remedy:
 				'If the Node exists, compare its spec.providerID with that of the Machine: the cloud controller manager or the kubelet must set it. Otherwise, read /var/log/cloud-init-output.log on the machine, and run `quorum diagnose` there.',
@@ -39,7 +39,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			target: 'etcd',
 			kind: 'symptom',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'Cluster API cannot connect to etcd in the workload cluster',
 			remedy:
 				'It connects by port forwarding through the API server. Run `quorum diagnose` with the context of the workload cluster, and check that its API server reaches the kubelets.',
@@ -57,7 +57,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern: /Cannot evict pod as it would violate the pod's disruption budget/,
 			components: ['capi', 'kubectl'],
 			layer: 'workloads',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'a PodDisruptionBudget blocks the drain of a node',
 			remedy:
 				'Find it with `kubectl get pdb --all-namespaces`. Repair or scale up its workload until it allows a disruption.',
@@ -67,7 +67,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/(?:failed to (?:get|retrieve)|error getting) .{0,120}[Ss]ecrets? "([\w.-]+-(?:kubeconfig|ca|etcd))" not found/,
 			layer: 'controllers',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the Secret {1} of the cluster does not exist',
 			remedy:
 				'In a new cluster, it is created when the infrastructure and the control plane endpoint are ready: read the log of the infrastructure provider. In an existing cluster, restore it from a backup.',
@@ -77,7 +77,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/\b((?:Quota (?:'\w+' )?exceeded|(?!Request|Rate)[A-Z]\w{0,40}(?:Limit|Quota)Exceeded|QuotaExceeded|exceeding approved [\w ]{1,60} quota)(?:(?! \w+=)[^"]){0,160})/,
 			layer: 'controllers',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'a quota of the cloud account is used up: {1}',
 			remedy: 'Raise this quota at the provider, or release resources that nothing uses. The controller tries again.',
 		},
@@ -86,7 +86,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/\b(AuthFailure|UnauthorizedOperation|InvalidClientTokenId|ExpiredToken|AuthorizationFailed|AADSTS\d+|invalid_grant|incorrect user name or password|request you have made requires authentication)\b/,
 			layer: 'controllers',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the infrastructure does not accept the credentials of the provider, or they lack a permission ({1})',
 			remedy: 'Check the identity or Secret that the infrastructure cluster refers to, and its permissions.',
 		},
@@ -96,7 +96,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 				/Waiting for infrastructure provider to (?:create|report)|Infrastructure provider is not ready|Cluster infrastructure is not ready/,
 			layer: 'controllers',
 			kind: 'vague',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'Cluster API waits for the infrastructure provider',
 			remedy:
 				'Read the log of the infrastructure provider, and the conditions in `clusterctl describe cluster NAME --show-conditions all`.',
@@ -106,7 +106,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern: /Waiting for control plane to pass preflight checks.{0,900}?failures[=:] ?"?([^"]*)/,
 			layer: 'controllers',
 			kind: 'vague',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'Cluster API waits for a healthy control plane: {1}',
 			remedy:
 				'Do not delete Machines or their finalizers: etcd can lose quorum. Run `quorum diagnose` with the context of the workload cluster, and repair the members first.',

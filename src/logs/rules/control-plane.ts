@@ -10,7 +10,7 @@ const webhookFails: Explanation = {
 	components: ['kube-apiserver', 'kubectl', 'kubeadm', 'kube-controller-manager', 'capi'],
 	layer: 'admission',
 	target: 'webhook',
-	isRetried: true,
+	counts: 'if-lasting',
 	because: 'the admission webhook {1} fails, and requests that need it are rejected',
 	remedy: 'Check the pods, the Service and the certificate of the webhook.',
 };
@@ -84,7 +84,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			isOfClient: true,
 			pattern: /Unable to authenticate the request.{0,200}certificate has expired(?!.{0,80} is before)/,
 			layer: 'setup',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'a client of the API server uses an expired certificate',
 			remedy: withKubeadm(
 				composed(ifKubeadm, 'Run `kubeadm certs check-expiration`, and check the client certificates of the kubelets.'),
@@ -96,7 +96,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 					id: 'k3s-client-expired',
 					isOfClient: true,
 					layer: 'setup',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: 'a client of the API server uses an expired certificate',
 					remedy:
 						'A restart of the service renews the certificates of its node. Restart it where they have expired: first on the servers, one at a time, and then on the agents. With several servers, restart one that works only while the cluster tolerates a failure. Copies of k3s.yaml or rke2.yaml are not renewed: copy the file again.',
@@ -108,7 +108,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			isOfClient: true,
 			pattern: /Unable to authenticate the request.{0,300}signed by unknown authority/,
 			layer: 'controllers',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'a client of the API server uses a certificate from another CA',
 			remedy:
 				'Check that --client-ca-file is the same on all control plane nodes. A node or kubeconfig of an earlier cluster at this address needs new credentials.',
@@ -126,7 +126,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/Unable to authenticate the request.{0,100}invalid bearer token.{0,100}(?:cryptographic primitive|invalid signature)/,
 			layer: 'controllers',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'service account tokens are signed with a key that {0} does not have',
 			remedy:
 				'Check that sa.key and sa.pub are the same on all control plane nodes. If the key was changed, create the pods that use old tokens again.',
@@ -156,7 +156,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/(?:resource list for|complete list of server APIs:) ([\w.-]+\/v\w+): (?:the server is currently unable|stale GroupVersion)|\b(v\w{1,10}\.[\w.-]{1,100}) failed with: failing or missing response/,
 			layer: 'admission',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the aggregated API {1} is not available',
 			remedy:
 				'Find its Service with `kubectl get apiservices`, and check the pods behind it and the network path from the API server.',

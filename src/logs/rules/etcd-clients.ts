@@ -82,7 +82,7 @@ const credentials: Explanation = {
 const learnerWaiting: Explanation = {
 	id: 'etcd-learner-waiting',
 	components: ['kubeadm', 'etcdctl', 'capi'],
-	isRetried: true,
+	counts: 'if-lasting',
 	layer: 'etcd',
 	target: 'etcd-peer',
 	because: 'a new etcd member is still a learner',
@@ -115,7 +115,7 @@ const requestsFail: Explanation = {
 		'capi',
 	],
 	kind: 'symptom',
-	isRetried: true,
+	counts: 'if-lasting',
 	layer: 'etcd',
 	target: 'etcd',
 	because: 'etcd is too slow or has no leader ({1})',

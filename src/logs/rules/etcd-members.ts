@@ -60,17 +60,21 @@ export const etcdMemberRules: readonly LogRule[] = rulesOf(
 		]),
 		...about('peer-lost', [
 			{ pattern: 'lost TCP streaming connection with remote peer', ...ofPeer },
-			{ pattern: 'peer became inactive (message send to peer failed)', fields: ['peer-id', 'error'], isVague: true },
-			{ pattern: 'prober detected unhealthy status', fields: ['remote-peer-id', 'error'], isVague: true },
+			{
+				pattern: 'peer became inactive (message send to peer failed)',
+				fields: ['peer-id', 'error'],
+				defersToError: true,
+			},
+			{ pattern: 'prober detected unhealthy status', fields: ['remote-peer-id', 'error'], defersToError: true },
 			{
 				pattern: /^lost the TCP streaming connection with peer /,
 				name: 'lost the TCP streaming connection with peer (3.4)',
-				isVague: true,
+				defersToError: true,
 			},
 			{
 				pattern: /^health check for peer \S+ could not connect: /,
 				name: 'health check for peer … could not connect (3.4)',
-				isVague: true,
+				defersToError: true,
 			},
 			{ pattern: /^peer [0-9a-f]+ became inactive/, name: 'peer … became inactive (3.4)' },
 		]),
@@ -139,8 +143,8 @@ export const etcdMemberRules: readonly LogRule[] = rulesOf(
 			},
 		]),
 		...about('joining-failed', [
-			{ pattern: 'failed to reach the peer URL', fields: ['address', 'error'], isVague: true },
-			{ pattern: 'failed to get cluster response', fields: ['address', 'error'], isVague: true },
+			{ pattern: 'failed to reach the peer URL', fields: ['address', 'error'], defersToError: true },
+			{ pattern: 'failed to get cluster response', fields: ['address', 'error'], defersToError: true },
 			{
 				pattern: 'could not retrieve cluster information from the given URLs',
 				id: 'etcd-join-without-peers',

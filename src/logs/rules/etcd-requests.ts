@@ -5,7 +5,7 @@ import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 const diskSlow: Explanation = {
 	id: 'etcd-disk-slow',
 	kind: 'vague',
-	isRetried: true,
+	counts: 'if-lasting',
 	layer: 'etcd',
 	because: 'the disk of {0} needs more than a second for an fsync of the WAL',
 	remedy: byInstallation({
@@ -60,7 +60,7 @@ export const etcdRequestRules: readonly LogRule[] = rulesOf(
 			},
 		]),
 		...about('requests-failing', [
-			{ pattern: 'failed to apply request', fields: ['request', 'error'], isVague: true },
+			{ pattern: 'failed to apply request', fields: ['request', 'error'], defersToError: true },
 			{ pattern: 'exceeded recommended request limit', severity: 'info' },
 		]),
 		...about('health-failing', [

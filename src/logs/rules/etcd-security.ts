@@ -14,14 +14,14 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 			topic: 'tls-refused',
 			often,
 			fields: ['remote-addr', 'error'],
-			isVague: true,
+			defersToError: true,
 			variants: [
 				...about('tls-refused', [
 					{
 						pattern: 'rejected connection on client endpoint',
 						often,
 						fields: ['remote-addr', 'error'],
-						isVague: true,
+						defersToError: true,
 						variants: [
 							{
 								id: 'etcd-client-expired',
@@ -40,7 +40,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 						pattern: 'rejected connection on peer endpoint',
 						often,
 						fields: ['remote-addr', 'error'],
-						isVague: true,
+						defersToError: true,
 						variants: [
 							{
 								id: 'etcd-peer-certificate-rejected',
@@ -53,14 +53,19 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 							},
 						],
 					},
-					{ pattern: /^rejected connection from /, name: 'rejected connection from … (3.4)', often, isVague: true },
+					{
+						pattern: /^rejected connection from /,
+						name: 'rejected connection from … (3.4)',
+						often,
+						defersToError: true,
+					},
 				]),
 				{
 					id: 'etcd-peer-address-not-in-certificate',
 					pattern: /tls: "([^"]+)" does not match any of DNSNames/,
 					layer: 'setup',
 					// A peer tries again at once. A single line is from a tool with a client certificate, such as a diagnosis.
-					isRetried: true,
+					counts: 'if-lasting',
 					target: 'etcd-peer',
 					because: 'a peer connects from {1}, which is not in its peer certificate',
 					remedy: remedies.certificateNames,
@@ -69,7 +74,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 							...inK3s,
 							id: 'k3s-peer-address-not-in-certificate',
 							layer: 'setup',
-							isRetried: true,
+							counts: 'if-lasting',
 							target: 'etcd-peer',
 							because: 'a peer connects from {1}, which is not in its peer certificate',
 							remedy:
@@ -81,7 +86,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					id: 'etcd-certificate-name-not-allowed',
 					pattern: /client certificate authentication failed/,
 					layer: 'setup',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: '{0} rejects a certificate whose name it does not allow',
 					remedy:
 						'Compare the certificate of the peer or client with --peer-cert-allowed-cn, --peer-cert-allowed-hostname and --client-cert-allowed-hostname of this member. Issue it with an allowed name.',
@@ -99,7 +104,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					isOfClient: true,
 					pattern: /certificate signed by unknown authority/,
 					layer: 'setup',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: '{0} rejects a certificate that is from another CA',
 					remedy: withKubeadm(
 						'Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.',
@@ -110,7 +115,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					id: 'etcd-own-certificate-rejected',
 					pattern: /remote error: tls: (?:bad|unknown) certificate/,
 					layer: 'setup',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: 'a client or peer does not accept the certificate of {0}',
 					remedy:
 						'Read the log of the client at the address in the line: it names the reason. Check the dates, the CA and the SANs of the certificate with `openssl x509 -noout -text -in FILE`.',
@@ -121,7 +126,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					pattern: /first record does not look like a TLS handshake/,
 					layer: 'etcd',
 					kind: 'symptom',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: 'a client or peer connects to {0} without TLS',
 					remedy:
 						'Give the program at the address in the line an https:// URL. For a peer, check the peer URLs in `etcdctl member list`.',
@@ -132,7 +137,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					pattern: /client didn't provide a certificate/,
 					layer: 'etcd',
 					kind: 'symptom',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: 'a client or peer connects to {0} without a certificate',
 					remedy: 'Give the program at the address in the line a client certificate from the CA of etcd.',
 				},

@@ -117,7 +117,7 @@ export const etcdStartRules: readonly LogRule[] = rulesOf(
 		{
 			id: 'etcd-stopped-after-start',
 			pattern: /^received (?:signal; shutting down|terminated signal)/,
-			isSoonAfterStart: true,
+			counts: 'soon-after-start',
 			kind: 'vague',
 			layer: 'runtime',
 			because: '{0} was stopped from outside soon after its start, without an error of its own',

@@ -32,7 +32,7 @@ const withoutEtcd = {
 	layer: 'etcd',
 	target: 'etcd',
 	kind: 'vague',
-	isRetried: true,
+	counts: 'if-lasting',
 	remedy: composed(remedies.embeddedEtcd, '`quorum diagnose` as root on this node looks for the reason.'),
 	onHost: [{ remedy: remedies.embeddedEtcd }],
 } as const;
@@ -253,7 +253,7 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			id: 'k3s-waits-for-etcd',
 			pattern:
 				/Waiting for etcd (?:server|datastore) to become (?:available|ready)|Failed to test (?:etcd|data store) connection|^(?:Pod|Container) for etcd not (?:synced|found)/i,
-			needsRepeat: true,
+			counts: 'if-repeated',
 			because: '{0} keeps waiting for etcd',
 		},
 		{
@@ -261,8 +261,7 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			id: 'k3s-waits-for-api-server',
 			pattern: /Waiting for API server to become available|server is not ready: \S{1,300}\/readyz: 5\d\d/,
 			endedBy: /^Kube API server is now running|^Running kube-proxy/,
-			isRetried: true,
-			needsRepeat: true,
+			counts: 'if-repeated',
 			because: '{0} keeps waiting for its API server',
 		},
 		{

@@ -38,7 +38,7 @@ export const kineRules: readonly LogRule[] = rulesOf(
 			...ofSqlite,
 			id: 'sqlite-locked',
 			pattern: /database is locked/,
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the SQLite datastore of {0} stays locked for too long',
 			remedy: remedies.slowDatastore,
 		},

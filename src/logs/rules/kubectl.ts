@@ -91,7 +91,7 @@ export const kubectlRules: readonly LogRule[] = rulesOf(
 			pattern: /\b([A-Z]\w{1,60})(?:\.[\w.]{1,100})? ("[^"]{1,253}") is invalid: (.*)/,
 			components: ['kubectl', 'kubeadm', 'capi'],
 			layer: 'admission',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the API server does not accept the {1} {2}: {3}',
 			remedy:
 				'Correct the field that the message names. Before you delete an object to create it again, check what depends on it.',

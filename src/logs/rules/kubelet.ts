@@ -14,7 +14,7 @@ const cgroupMissing: Explanation = {
 
 const anonymous = {
 	id: 'kubelet-anonymous',
-	isRetried: true,
+	counts: 'if-lasting',
 	target: 'api-server',
 	because: 'the API server does not accept the credentials of {0}',
 	remedy: remedies.kubeletCertificate,
@@ -165,7 +165,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /(?<![^\s"])(?<path>\/[^\s:]+): couldn't parse as pod\((.*)\), please check/,
 			layer: 'setup',
 			target: 'file',
-			outlastsStart: 'again',
+			counts: 'while-logged',
 			because: '{0} cannot use {1}: {2}',
 			remedy: remedies.correctFile,
 		},
@@ -181,7 +181,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					pattern: /(invalid pod: .*)/,
 					layer: 'setup',
 					target: 'file',
-					outlastsStart: 'again',
+					counts: 'while-logged',
 					because: '{0} does not accept a manifest: {1}',
 					remedy: remedies.correctFile,
 				},
@@ -192,7 +192,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			// The API server says "nodes". With "node", only the cache of the kubelet lacks it, as after an outage.
 			pattern: /updating node status.{0,100}error getting node "([^"]+)": nodes "[^"]+" not found/i,
 			endedBy: /^Successfully registered node/,
-			isRetried: true,
+			counts: 'if-lasting',
 			layer: 'kubelet',
 			target: 'api-server',
 			because: 'the Node {1} was deleted, and {0} registers it only at its start',
@@ -202,7 +202,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 		{
 			id: 'kubelet-no-serving-certificate',
 			pattern: /no serving certificate available for the kubelet/,
-			isRetried: true,
+			counts: 'if-lasting',
 			layer: 'kubelet',
 			because: '{0} has no serving certificate, which kubectl logs and exec need',
 			remedy:
@@ -240,7 +240,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/(?:must evict pod\(s\) to|[Aa]ttempting to) reclaim.{0,20}(?:ephemeral-storage|nodefs|imagefs)|The node (?:was low on resource: ephemeral-storage|had condition: \[DiskPressure)|untolerated taint \{node\.kubernetes\.io\/disk-pressure/,
 			layer: 'host',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the node is low on disk space, so {0} evicts pods',
 			remedy: byInstallation({
 				usual:
@@ -270,7 +270,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			target: 'runtime',
 			kind: 'symptom',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: '{0} finds that the container runtime is down',
 			remedy: remedies.startRuntime,
 		},
@@ -287,7 +287,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					layer: 'etcd',
 					target: 'etcd',
 					kind: 'symptom',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: 'the container {1} exits again and again',
 					remedy: onNode(
 						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
@@ -300,7 +300,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					layer: 'api-server',
 					target: 'api-server',
 					kind: 'symptom',
-					isRetried: true,
+					counts: 'if-lasting',
 					because: 'the container {1} exits again and again',
 					remedy: onNode(
 						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
@@ -314,7 +314,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 		{
 			id: 'kubelet-node-refused',
 			pattern: /Unable to register node.{0,400}? is (?:invalid|forbidden): (?!User )(.*?)(?: node="[^"]*")?$/,
-			isRetried: true,
+			counts: 'if-lasting',
 			target: 'api-server',
 			because: 'the API server refuses to register the node: {1}',
 			remedy: 'Correct the name, labels or taints of the node in the flags of the kubelet, as the message says.',
@@ -326,7 +326,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			endedBy: /^(?:Observed pod startup duration|Successfully registered node|Node was previously registered)/,
 			needsComponent: true,
 			kind: 'vague',
-			isRetried: true,
+			counts: 'if-lasting',
 			layer: 'api-server',
 			target: 'api-server',
 			because: '{0} has not registered the node {1} with the API server',

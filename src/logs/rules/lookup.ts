@@ -73,8 +73,8 @@ export function recognizeLogLine(msg: string, loggedError?: string): CountingRul
 	const exact = ruleNamed(text);
 	const own = exact?.pattern === text ? exact : countedIn(text, counting);
 	// In etcd 3.4, the error is a part of the message.
-	const error = loggedError?.slice(0, longestMessage) ?? (own?.isVague ? text : undefined);
-	return error === undefined || (own && !own.isVague) ? own : (countedIn(error, countingErrors) ?? own);
+	const error = loggedError?.slice(0, longestMessage) ?? (own?.defersToError ? text : undefined);
+	return error === undefined || (own && !own.defersToError) ? own : (countedIn(error, countingErrors) ?? own);
 }
 
 function countedIn(text: string, among: readonly Entry<CountingRule>[]): CountingRule | undefined {

@@ -38,7 +38,7 @@ export interface Counting {
 	/** It is counted only at the beginning of a message or error, not where another one quotes it. */
 	readonly isLeading?: true;
 	/** The text is too general: the topic depends on the error in the line, if it is known. */
-	readonly isVague?: true;
+	readonly defersToError?: true;
 	/** Later lines of a successful start make it obsolete. */
 	readonly isOverWhenReady?: true;
 	readonly phase?: KnownLine['phase'];
@@ -51,8 +51,8 @@ export interface Explanation {
 	readonly components?: readonly string[] | undefined;
 	/** Other programs use the same words, so the rule applies only if the program is known. */
 	readonly needsComponent?: true;
-	/** The words are common, so the rule applies only to the error that ended the program. */
-	readonly needsEnd?: true;
+	/** Default: from its first line, until it ends or the program completes a start. */
+	readonly counts?: Counts;
 	/** Another line that the text must contain. Its groups follow those of `pattern`. */
 	readonly withLine?: RegExp;
 	/** A later line that shows that the fault is over. */
@@ -71,20 +71,32 @@ export interface Explanation {
 	 * any other reason is better.
 	 */
 	readonly kind?: 'symptom' | 'vague';
-	/** A healthy program also logs it for a while: it counts only if it persists, or ends the program. */
-	readonly isRetried?: true;
-	/** Each start logs it, so it counts only if it recurs, also in a paste. */
-	readonly needsRepeat?: true;
 	/** The program rejects one of its clients, and can work for all others. */
 	readonly isOfClient?: true;
-	/** It matters only in the first minutes of a run. */
-	readonly isSoonAfterStart?: true;
-	/** The program completes its start in spite of it. Then it logs it `once` only, or `again` for as long as it lasts. */
-	readonly outlastsStart?: 'once' | 'again';
 	/** The remedy says whether to start the program. */
 	readonly includesStart?: true;
 	/** The cure is to remove the etcd member and add it again. */
 	readonly needsReplacement?: true;
+}
+
+/** When a message is a reason. */
+type Counts =
+	/** The words are common, so only as the error that ended the program. */
+	| 'if-fatal'
+	/** A healthy program also logs it for a while, so only if it persists, ends the program, or was pasted. */
+	| 'if-lasting'
+	/** Each start logs it, so only if it recurs, also in a paste. */
+	| 'if-repeated'
+	/** Only in the first minutes of a run. */
+	| 'soon-after-start'
+	/** The program logs it once, and completes its start in spite of it. */
+	| 'until-restart'
+	/** The program completes its start in spite of it, and logs it for as long as it lasts. */
+	| 'while-logged';
+
+/** Whether a healthy program can log it, too. */
+export function isRetried({ counts }: LogRule): boolean {
+	return counts === 'if-lasting' || counts === 'if-repeated';
 }
 
 /** Adds the programs to the rules that name none. */

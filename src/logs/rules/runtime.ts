@@ -24,7 +24,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			id: 'runtime-mirrors-and-config-path',
 			pattern: /`(mirrors|configs\.tls)` cannot be set when `config_path` is provided/,
 			layer: 'runtime',
-			outlastsStart: 'once',
+			counts: 'until-restart',
 			because: 'the CRI plugin of containerd does not load, because both {1} and config_path are set',
 			remedy: unlessManaged(
 				'In /etc/containerd/config.toml, remove registry.{1}, and put these settings in hosts.toml files below config_path. Then restart containerd.',
@@ -36,7 +36,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/failed to load plugin(?=.{0,400}io\.containerd\.(?:grpc\.v1\.cri|cri\.v1)).{0,200}?((?:invalid (?:plugin|cri image) config|failed to create CRI service|unable to load CRI).*)/,
 			layer: 'runtime',
-			outlastsStart: 'once',
+			counts: 'until-restart',
 			because: 'the CRI plugin of containerd does not load: {1}',
 			remedy: unlessManaged(
 				'Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.',
@@ -133,7 +133,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/failed to mount rootfs component &\{overlay .{0,2000}invalid argument|"overlayfs" snapshotter cannot be enabled|does not support d_type/,
 			layer: 'runtime',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'overlayfs does not work on the file system of the container runtime',
 			remedy:
 				'Put the folder of the container runtime on ext4, or on XFS with ftype=1, or choose another snapshotter. All images are then pulled again.',
@@ -165,7 +165,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			withLine: /kube-(?:apiserver|proxy|scheduler|controller-manager)|\betcd\b/,
 			layer: 'runtime',
 			kind: 'vague',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the sandbox of a system pod is created again, as happens when the cgroup drivers differ',
 			remedy: remedies.cgroupDriver,
 		},
@@ -234,7 +234,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/\/run\/(flannel)\/subnet\.env: no such file|\/var\/lib\/(calico)\/nodename: no such file|unable to connect to (Cilium) (?:daemon|agent)/,
 			layer: 'workloads',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the agent of the network plugin {1} does not run on this node',
 			remedy: 'Read the log of its pod on this node. If you no longer use {1}, move its file out of /etc/cni/net.d.',
 		},
@@ -252,7 +252,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			// The date of the next line can follow without a space.
 			pattern: /BIRD is not ready: BGP not established with ([\da-f.:,]{2,2000}?)(?=\d{4}-\d\d-|[^\da-f.:,]|$)/,
 			layer: 'workloads',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'Calico has no BGP session with {1}',
 			remedy:
 				'Check that these addresses are those of nodes that run calico-node, and that TCP port 179 is open between the nodes. If Calico has chosen the address of another interface on any node, set IP_AUTODETECTION_METHOD, or nodeAddressAutodetectionV4 with the operator.',
@@ -264,7 +264,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 				/dial tcp (10\.(?:96|43|233)\.0\.1:443): (?:connect: )?(i\/o timeout|no route to host|connection refused|network is unreachable)/,
 			layer: 'workloads',
 			kind: 'symptom',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'the Service of the API server, {1}, is not reachable from this node: {2}',
 			remedy:
 				'Check that kube-proxy runs on this node, that the firewall allows forwarding, and that the pod and service networks do not overlap with the network of the nodes.',
@@ -275,7 +275,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			pattern: /NetworkPluginNotReady|Unable to update cni config/,
 			endedBy: /Fast updating node status as it just became ready|NodeReady\b/,
 			layer: 'workloads',
-			isRetried: true,
+			counts: 'if-lasting',
 			because: 'no network plugin (CNI) is configured on this node',
 			remedy: byInstallation({
 				usual: unlessManaged(

@@ -4,7 +4,7 @@ import { rulesOf, type LogRule } from './rule.ts';
 
 const ofEtcd = {
 	layer: 'etcd',
-	isRetried: true,
+	counts: 'if-lasting',
 	endedBy: /service\[etcd\]\(Running\): Health check successful/,
 } as const;
 
