@@ -8,9 +8,9 @@ import type { Report } from '../engine/report.ts';
 import { parseLogLine } from '../logs/log-line.ts';
 import { programOfLines } from '../logs/programs.ts';
 import { blankEnded, joinSaved } from '../saved/saved.ts';
-import { judgeFiles, prepareFiles, type JudgedFiles, type JudgeOptions } from '../storage/inspect/inspect-report.ts';
 import type { SavedSource } from './saved/diagnose-saved.ts';
 import { CopiedTexts } from './text/copied-texts.ts';
+import { judgeFiles, prepareFiles, type JudgedFiles, type JudgeOptions } from './text/judge-files.ts';
 
 export type ExplainOptions = Pick<JudgeOptions, 'settings' | 'targets' | 'now'>;
 

@@ -6,12 +6,12 @@ import { partsOf, unquotedLines, type CopiedLine } from '../../logs/copied-text.
 import { digestCopied } from '../../logs/log-of.ts';
 import { makeRecords } from '../../logs/records/make-records.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
-import { judge, type JudgeOptions, type PreparedFiles, type TextReader } from '../../storage/inspect/inspect-report.ts';
 import { judging } from '../judge.ts';
 import { chooseEtcdRules, type ChooseRules } from '../rules.ts';
 import type { ForeignFile } from '../runs/foreign-files.ts';
 import { importFacts } from '../runs/import.ts';
 import { findEtcdctlParts } from './etcdctl-parts.ts';
+import { judge, type JudgeOptions, type PreparedFiles, type TextReader } from './judge-files.ts';
 import { lintPart } from './lint-part.ts';
 
 /** Gathers what copied texts contain: logs, output of etcdctl, and configuration. Then judges it as one run. */

@@ -27,7 +27,7 @@ export default tool({
 			throw new ExpectedError(t('Set either paths or text.'));
 		}
 		const { explainCopied, explainFiles } = await import('../../app/explain-text.ts');
-		const { targetVersion } = await import('../../storage/inspect/inspect-report.ts');
+		const { targetVersion } = await import('../../config/lint/target-version.ts');
 		const { compareDisks } = await import('../../storage/analysis/disk-comparison.ts');
 		const { etcdDisksOf } = await import('../../storage/analysis/disks.ts');
 		const etcd = targetVersion(etcdVersion);

@@ -10,8 +10,8 @@ import { FolderError, resolveLink, walkFolder } from '../../base/node/walk-folde
 import { finish } from '../../base/node/yielding.ts';
 import { isPacked, isText } from '../../base/packed-form.ts';
 import { standardInput } from '../../logs/log-name.ts';
-import { isLogName } from '../../logs/log-source.ts';
-import { isTextFile } from '../../storage/inspect/inspect-report.ts';
+import { hasLogContent, isLogName } from '../../logs/log-source.ts';
+import { parseWalName } from '../../storage/format/wal/wal-log.ts';
 import { isK3sFolder } from '../../storage/node/candidates.ts';
 import { isOfEtcd, mayBeOfEtcd } from '../../storage/node/open-packed.ts';
 import { findPlace, findPlaces, isUnwanted, withoutCopies, withPreviousRuns } from '../layouts/place-files.ts';
@@ -192,4 +192,9 @@ async function whyNotFollowed(path: string, folder: string): Promise<string[]> {
 		return [new ReadError(path, new Error(reason)).message];
 	}
 	return [];
+}
+
+/** A damaged file of etcd can look like text, so its name decides first. */
+export function isTextFile(path: string): boolean {
+	return !path.endsWith('.snap') && parseWalName(basename(path)) === undefined && hasLogContent(path);
 }

@@ -1,12 +1,23 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import type { Inputs } from '../../storage/inspect/inspect-report.ts';
 import { onlyCandidate } from '../../storage/node/open-packed.ts';
 import { blankEnded } from '../saved.ts';
 import type { Listed, ListedFile } from './list-files.ts';
 import type { OpenSaved } from './open-saved.ts';
 import { isLogFile } from './read-placed.ts';
+
+/** Logs, data directories and snapshots, after each folder of logs and each archive was replaced with its content. */
+export interface Inputs {
+	/** As the user named them. */
+	readonly given: readonly string[];
+	readonly paths: readonly string[];
+	/** Why files that could change the result were not read. */
+	readonly skipped: readonly string[];
+	lines(path: string, signal: AbortSignal): AsyncIterable<readonly string[]>;
+	/** `NAMESPACE/NAME`, if the path of a log names its pod. */
+	podOf(path: string): string | undefined;
+}
 
 /** The logs, data directories and snapshots in saved output that shows no cluster. */
 export function plainInputsOf(open: OpenSaved): Inputs {

@@ -1,14 +1,14 @@
-import { basename } from 'node:path';
-import { parseWalName } from '../format/wal/wal-log.ts';
-import { hasLogContent, isEmpty, isLogName } from '../../logs/log-source.ts';
-import { diskChecks } from '../checks/index.ts';
+import { isEmpty, isLogName } from '../../logs/log-source.ts';
+import { isTextFile } from '../../saved/node/list-files.ts';
+import type { Inputs } from '../../saved/node/plain-inputs.ts';
+import { diskChecks } from '../../storage/checks/index.ts';
 import { logCauses } from '../../logs/causes.ts';
 import { logChecks } from '../../logs/checks/index.ts';
 import type { Cause } from '../../engine/cause.ts';
 import type { Check, CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
-import { compareDisks, type DiskComparison } from '../analysis/disk-comparison.ts';
-import { diskLabel, etcdDisksOf } from '../analysis/disks.ts';
+import { compareDisks, type DiskComparison } from '../../storage/analysis/disk-comparison.ts';
+import { diskLabel, etcdDisksOf } from '../../storage/analysis/disks.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { Facts, Targets } from '../../model/facts.ts';
@@ -16,19 +16,17 @@ import type { LogDigest } from '../../model/log-facts.ts';
 import { jsonReportOf } from '../../report/json.ts';
 import { toFindingsText } from '../../report/text.ts';
 import { t } from '../../base/localize.ts';
-import { cardText, jsonLine } from './inspect-text.ts';
+import { cardText, jsonLine } from '../../storage/inspect/inspect-text.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { readLog } from '../../logs/log-of.ts';
 import { findDoubts, findQuietLogs, withoutOldErrors } from '../../logs/log-doubts.ts';
-import { readDisks, type ReadOptions } from './read-disks.ts';
-import { summary, summaryRow } from './summary.ts';
-import type { Row } from './subcommand.ts';
+import { readDisks, type ReadOptions } from '../../storage/inspect/read-disks.ts';
+import { summary, summaryRow } from '../../storage/inspect/summary.ts';
+import type { Row } from '../../storage/inspect/subcommand.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
 import { acrossRotations } from '../../logs/rotated-logs.ts';
 import { withSkipped } from '../../engine/report.ts';
-import { openEtcdPath } from '../node/open-packed.ts';
-
-export { targetVersion } from '../../config/lint/target-version.ts';
+import { openEtcdPath } from '../../storage/node/open-packed.ts';
 
 export interface JudgeOptions extends ReadOptions {
 	readonly settings: CheckSettings;
@@ -52,18 +50,6 @@ export interface TextReader {
 	/** Returns the part that is a log, if any. */
 	read(lines: readonly string[], name: string): LogDigest | undefined;
 	judge(files: PreparedFiles, options: JudgeOptions): Report;
-}
-
-/** Logs, data directories and snapshots, after each folder of logs and each archive was replaced with its content. */
-export interface Inputs {
-	/** As the user named them. */
-	readonly given: readonly string[];
-	readonly paths: readonly string[];
-	/** Why files that could change the result were not read. */
-	readonly skipped: readonly string[];
-	lines(path: string, signal: AbortSignal): AsyncIterable<readonly string[]>;
-	/** `NAMESPACE/NAME`, if the path of a log names its pod. */
-	podOf(path: string): string | undefined;
 }
 
 /** With more logs, or with several and a cause, the text has one line about all of them, and one entry for each check. */
@@ -210,9 +196,4 @@ function notesOn(disks: readonly MemberDisk[]): string[] {
 		.map(({ document }) =>
 			t('{0}: etcd wrote to its files while they were being read. The data shown may be inconsistent.', document),
 		);
-}
-
-/** A damaged file of etcd can look like text, so its name decides first. */
-export function isTextFile(path: string): boolean {
-	return !path.endsWith('.snap') && parseWalName(basename(path)) === undefined && hasLogContent(path);
 }
