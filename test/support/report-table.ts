@@ -32,6 +32,8 @@ export function withJson(args: readonly string[]): string[] {
 export async function runForReport(args: readonly string[], folder: string): Promise<Result> {
 	const asked = args.map((word, index) => (word === 'text' && args[index - 1] === '--format' ? 'json' : word));
 	const printed = await runInProcess(withJson(asked), folder);
+	// Its exit code is that of a cluster that could not be checked.
+	if (printed.stderr.includes('this is a bug')) throw new Error(printed.stderr);
 	return { code: printed.code, report: reportIn(printed) ?? {} };
 }
 
