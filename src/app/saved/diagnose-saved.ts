@@ -9,6 +9,7 @@ import { findDoubts } from '../../logs/log-doubts.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { describeOpenError, type OpenError } from '../../logs/open-error.ts';
 import type { ComponentSpec, Facts } from '../../model/facts.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
 import { addEvidence } from '../../saved/evidence/add-evidence.ts';
 import { withFoundOwners } from '../../saved/evidence/find-owners.ts';
 import { findIncidents } from '../../saved/evidence/incidents.ts';
@@ -50,7 +51,7 @@ export async function diagnoseSaved(
 	}
 	const collectedAt = await findCollectionTime(saved, signal);
 	const now = collectedAt ?? Date.now();
-	const { refutedLogs, ...read } = await addEvidence(
+	const { refutedLogs, unrelatedLogs, ...read } = await addEvidence(
 		await finish(collectingObjectFacts(saved, now), signal),
 		saved,
 		now,
@@ -70,6 +71,7 @@ export async function diagnoseSaved(
 			describeCollection(collection, run.report),
 			...describeAssumption(facts, run.report),
 			...describeRefuted(refutedLogs),
+			...describeUnrelated(unrelatedLogs),
 			...run.report.notes,
 		],
 		saved: {
@@ -171,6 +173,14 @@ function describeRefuted(files: readonly string[]): string[] {
 					namesOf(files.map(nameOfLog)),
 				),
 			];
+}
+
+/** One note, because a program that works logs errors, too. */
+function describeUnrelated(logs: readonly LogDigest[]): string[] {
+	const open = logs.filter(log => findDoubts([log]).openError !== undefined);
+	const { openError } = findDoubts(open);
+	const files = namesOf(open.map(({ document }) => nameOfLog(document)));
+	return openError === undefined ? [] : [t('Nothing explains the errors in {0}. {1}', files, openError)];
 }
 
 function shorten(reasons: readonly string[]): readonly string[] {

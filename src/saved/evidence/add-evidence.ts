@@ -19,6 +19,12 @@ import { digestRefusedWrites } from './refused-writes.ts';
 import { makeHosts } from './saved-hosts.ts';
 import { readRowLogs, readSavedPodLogs, readSavedSystemLogs } from './saved-pod-logs.ts';
 
+interface WithEvidence extends Collected {
+	readonly refutedLogs: readonly string[];
+	/** Those that a person has chosen, but that are in no fact. */
+	readonly unrelatedLogs: readonly LogDigest[];
+}
+
 /** Adds to the facts of the objects those of the logs, outputs and files. `now` is the time of collection. */
 export async function addEvidence(
 	collected: Collected,
@@ -26,7 +32,7 @@ export async function addEvidence(
 	now: number,
 	signal: AbortSignal,
 	isChosen = false,
-): Promise<Collected & { readonly refutedLogs: readonly string[] }> {
+): Promise<WithEvidence> {
 	const outputs: ReadOutput[] = [];
 	for (const output of saved.outputs) {
 		outputs.push(await readOutput(output, signal));
@@ -58,7 +64,7 @@ export async function addEvidence(
 	const hasOutputs = hosts.length > 0 || Object.keys(etcd.facts).length > 0;
 	// A collector saves any log. One that a person has chosen is not refuted by a disk or a unit that works.
 	const hasOtherFacts = hasObjects || outputs.some(({ metrics }) => metrics) || (hasOutputs && !isChosen);
-	const { digests, otherError, refuted } = await digestPasted(saved, known, { now, hasOtherFacts }, signal);
+	const { digests, otherError, refuted, unrelated } = await digestPasted(saved, known, { now, hasOtherFacts }, signal);
 	const logs = [
 		...digests.filter(digest => !repeatsOutage(digest, hosts)),
 		...(known.statuses || known.alarms ? [] : await digestRefusedWrites(saved, now, signal)),
@@ -81,9 +87,11 @@ export async function addEvidence(
 		...(logs.length > 0 && { logs }),
 	};
 	// The errors in the log of a running pod do count.
-	const refutedLogs = refuted.filter(file => systemLogs.every(({ origin }) => origin?.file !== file));
+	const isLeftOut = (file: string): boolean => systemLogs.every(({ origin }) => origin?.file !== file);
+	const refutedLogs = refuted.filter(isLeftOut);
+	const unrelatedLogs = isChosen ? unrelated.filter(({ document }) => isLeftOut(document)) : [];
 	const gaps = Object.entries({ ...collected.gaps, ...etcd.gaps }).filter(([name]) => !(name in facts));
-	return { ...collected, facts, gaps: Object.fromEntries(gaps), refutedLogs };
+	return { ...collected, facts, gaps: Object.fromEntries(gaps), refutedLogs, unrelatedLogs };
 }
 
 /** That kubectl cannot connect adds nothing to a machine that shows its API server to be down. */

@@ -34,6 +34,8 @@ interface Pasted {
 	readonly otherError: string | undefined;
 	/** The files with a fault that other facts refute, or that is older than they are. */
 	readonly refuted: readonly string[];
+	/** The recent logs whose errors are no reason for anything that fails. */
+	readonly unrelated: readonly LogDigest[];
 }
 
 /** Summarizes texts without an owner for the rules of logs. Beside other facts, only those count that show why something fails now. */
@@ -45,6 +47,7 @@ export async function digestPasted(
 ): Promise<Pasted> {
 	const digests: LogDigest[] = [];
 	const refuted: string[] = [];
+	const unrelated: LogDigest[] = [];
 	const isUnrefuted = showsOnlyWorkingApplications(facts);
 	let otherError: string | undefined;
 	const broken = findBroken(facts, saved);
@@ -95,12 +98,14 @@ export async function digestPasted(
 			digests.push(digest);
 		} else if (isOwnFile && hasFault()) {
 			refuted.push(file);
+		} else if (isOwnFile && isRecent && digest.lastErrors?.length) {
+			unrelated.push(digest);
 		}
 		if (isAsked && isRecent && reasonsOf(digest).length === 0) {
 			otherError = digest.lastErrors?.at(-1)?.text ?? otherError;
 		}
 	}
-	return { digests, otherError, refuted };
+	return { digests, otherError, refuted, unrelated };
 }
 
 function isComponent(program: string | undefined): boolean {

@@ -59,3 +59,22 @@ describe('The status of a running kubelet', () => {
 		assert.deepEqual([alone.code, beside.code], [0, 2]);
 	});
 });
+
+describe('The log of another program, with an error that no rule knows,', () => {
+	const ledger = [1, 2, 3, 4, 5].map(
+		minute => `E0305 10:0${minute}:01.000000       1 ledger.go:10] failed to balance the ledger: password=hunter2-x9`,
+	);
+	for (const { name, file, lines } of caseTexts) {
+		it(`is in the report, and removes no cause: ${name}`, async () => {
+			const own = { [basename(file)]: lines };
+			const alone = await inspectTexts(own);
+			const after = await inspectTexts({ ...own, 'ledger.log': ledger });
+			assert.ok(JSON.stringify(after.report).includes('failed to balance the ledger'), after.report.summary);
+			assert.ok(!JSON.stringify(after.report).includes('hunter2'));
+			assert.deepEqual(
+				alone.causes.filter(each => !after.causes.includes(each)),
+				[],
+			);
+		});
+	}
+});

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { replayEvidence } from '../../drills/replay.ts';
 import { keptFolder, listDrills, readDrill } from '../../drills/store.ts';
+import { judgeRecorded } from '../../support/judged-drills.ts';
+import { listRecordings } from '../../support/recordings.ts';
 
 const error = 'failed to align the moon';
 
@@ -38,5 +40,42 @@ describe('An error that no rule knows, in any running part of a cluster that wor
 			}
 		}
 		assert.equal(programs.size, 6);
+	});
+});
+
+describe('The same error in kube-proxy, beside any recorded fault,', function () {
+	this.timeout(300_000);
+	const neededLayers = ['host', 'runtime', 'kubelet', 'etcd', 'api-server'];
+
+	it('removes no cause, and is shown unless something fails that kube-proxy needs', () => {
+		const drills = listDrills(keptFolder)
+			.filter(name => name.startsWith('kubeadm'))
+			.flatMap(name =>
+				['kubeconfig', 'ssh'].map(access => [
+					`${name}/${access}`,
+					readDrill(keptFolder, name).evidence[access]?.recording,
+				]),
+			);
+		const isOfProxy = ({ container }) => container === 'kube-proxy';
+		const names = [...listRecordings(), ...drills]
+			.filter(([, text]) => text?.includes('"systemLogs"') && JSON.parse(text).facts.systemLogs?.some(isOfProxy))
+			.map(([name]) => name);
+		assert.ok(names.length >= 20, `Only ${names.length} have this log.`);
+		const dropped = names.filter(name => {
+			const before = judgeRecorded(name);
+			const { causes, report } = judgeRecorded(name, ({ systemLogs, now }) =>
+				systemLogs.find(isOfProxy).lines.push(...writeErrors(now)),
+			);
+			assert.deepEqual(
+				causes.map(({ cause }) => cause),
+				before.causes.map(({ cause }) => cause),
+				name,
+			);
+			const isExplained = causes.some(
+				({ layer = 'etcd', impact }) => impact !== 'load' && neededLayers.includes(layer),
+			);
+			return !isExplained && !JSON.stringify(report).includes(error);
+		});
+		assert.deepEqual(dropped, []);
 	});
 });
