@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { offeredFix } from '../../../src/config/lint/fix-files.ts';
 import { lint } from '../../../src/config/lint/lint.ts';
-import { applyEdits } from '../../../src/config/parse/index.ts';
+import { applyEdits, editsOf } from '../../../src/config/parse/index.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { options } from './lint-of.ts';
 
@@ -103,6 +103,16 @@ describe('a field in the wrong section', () => {
 			'Move into scheduler',
 			'scheduler:\n  extraArgs:\n  - {name: v, value: "2"}\n',
 		],
+		[
+			'podSubnet: 10.244.0.0/16,fd00::/56\nnetworking: {}\n',
+			'Move into networking',
+			'networking:\n  podSubnet: 10.244.0.0/16,fd00::/56\n',
+		],
+		[
+			'podSubnet: "10.244.0.0/16,fd00::/56"\nnetworking: {}\n',
+			'Move into networking',
+			'networking: {podSubnet: "10.244.0.0/16,fd00::/56"}\n',
+		],
 		['apiServer: {}\ncertSANs:\n- a\n', 'Move into apiServer', 'apiServer:\n  certSANs:\n  - a\n'],
 	];
 	for (const [before, title, after] of moves) {
@@ -132,6 +142,13 @@ describe('a field in the wrong section', () => {
 				['"localAPIEndpoint" belongs in controlPlane.', undefined],
 			],
 		);
+	});
+
+	it('stays where it is if braces would cut its value', () => {
+		for (const value of ['10.244.0.0/16,fd00::/56', '${PODS}']) {
+			const { found, file } = check(`${cluster}podSubnet: ${value}\nnetworking: {dnsDomain: a}\n`);
+			assert.equal(editsOf(found[0].fix, file), undefined, value);
+		}
 	});
 
 	it('moves into the map of arguments above it', () => {

@@ -48,7 +48,9 @@ function takeScalar(root: YamlValue, path: YamlPath, value: YamlValue, to: strin
 				edits,
 				field: {
 					lines: [`${scalarText(to)}: ${raw}`],
-					inFlow: style => `${style === 'json' ? JSON.stringify(to) : scalarText(to)}: ${raw}`,
+					...(fitsInFlow(raw) && {
+						inFlow: style => `${style === 'json' ? JSON.stringify(to) : scalarText(to)}: ${raw}`,
+					}),
 				},
 			}
 		: undefined;
@@ -84,9 +86,16 @@ function takeLines(root: YamlValue, what: Moved, value: YamlValue, text: string)
 		edits: [linesInPlace(isPruned ? outerFrom : first, end, kept, text)],
 		field: {
 			lines: moved,
-			...(raw !== undefined && !moved.some(line => line.includes('#')) && { inFlow: () => `${to}: ${raw}` }),
+			...(raw !== undefined &&
+				fitsInFlow(raw) &&
+				!moved.some(line => line.includes('#')) && { inFlow: () => `${to}: ${raw}` }),
 		},
 	};
+}
+
+/** Between braces, these characters end a value that has no quotes. */
+function fitsInFlow(written: string): boolean {
+	return /^["']/.test(written) || !/[,[\]{}]/.test(written);
 }
 
 function sliceOf(value: YamlValue, text: string): string {
