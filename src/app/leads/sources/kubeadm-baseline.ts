@@ -8,6 +8,7 @@ import { machinesOf } from '../../../host/analysis/machine.ts';
 import { controlPlanePods, imageOf } from '../../../kubernetes/analysis/pods.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { isMasked } from '../../../base/masks.ts';
+import { installationOf } from '../../../procedures/find-installation.ts';
 import { ownAlias } from '../compare-sheets.ts';
 import type { Baseline, Sheet } from '../lead-source.ts';
 import { describeMount, listFlags } from './settings.ts';
@@ -37,7 +38,9 @@ const ofCluster = /^--(?:service-cluster-ip-range|cluster-(?:cidr|name)|allocate
 export function readKubeadmBaseline(facts: Partial<Facts>, { node, component, kind }: Sheet): Baseline | undefined {
 	const machine = machinesOf(facts.hosts ?? []).find(({ name }) => name === node);
 	const fields = facts.kubeadmConfig?.config?.fields;
-	if (machine ? machine.state.distribution !== 'kubeadm' : !fields) {
+	// Only the API server can show that such a node is one of OpenShift or Talos.
+	const isOfKubeadm = machine?.state.distribution === 'kubeadm' && installationOf(facts, node).kind === 'kubeadm';
+	if (machine ? !isOfKubeadm : !fields) {
 		return undefined;
 	}
 	if (component === 'kubelet') {

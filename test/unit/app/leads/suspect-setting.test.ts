@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readKubeadmBaseline } from '../../../../src/app/leads/sources/kubeadm-baseline.ts';
 import { findComponent, judgeRecorded } from '../../../support/judged-drills.ts';
 
 const hasSuspect = ({ evidence }) => evidence.some(sentence => sentence.startsWith('This difference'));
@@ -41,5 +42,14 @@ describe('A setting that differs', function () {
 			assert.equal(causes[0].cause, 'host/address-missing');
 			assert.deepEqual(causes.filter(hasSuspect), []);
 		}
+	});
+});
+
+describe('What kubeadm would write', () => {
+	it('is no baseline for a node that only looks like one of kubeadm', () => {
+		const { facts } = judgeRecorded('nodes/healthy');
+		const sheet = { node: 'cp3', component: 'kube-apiserver', kind: 'flags' };
+		assert.ok(readKubeadmBaseline(facts, sheet));
+		assert.equal(readKubeadmBaseline({ ...facts, etcdAccess: { distribution: 'openshift' } }, sheet), undefined);
 	});
 });
