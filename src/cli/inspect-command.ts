@@ -105,7 +105,7 @@ export function inspectCommand(exit: (code: number) => void): Command {
 
 /** Shows the content and problems of member files. Exit code 1 if there are findings, like `diagnose`. */
 async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags): Promise<number> {
-	const { judgedText, judgedJson } = await import('../app/text/judge-files.ts');
+	const { judgedText, judgedJson } = await import('./inspect/judged-files.ts');
 	const { targetVersion } = await import('../config/lint/target-version.ts');
 	const { explainFiles } = await import('../app/explain-text.ts');
 	const { toBrief } = await import('../report/assistant/brief.ts');

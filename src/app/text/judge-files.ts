@@ -7,21 +7,15 @@ import { logChecks } from '../../logs/checks/index.ts';
 import type { Cause } from '../../engine/cause.ts';
 import type { Check, CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
-import { compareDisks, type DiskComparison } from '../../storage/analysis/disk-comparison.ts';
-import { diskLabel, etcdDisksOf } from '../../storage/analysis/disks.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { Facts, Targets } from '../../model/facts.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
-import { jsonReportOf } from '../../report/json.ts';
-import { toFindingsText } from '../../report/text.ts';
 import { t } from '../../base/localize.ts';
-import { cardText, jsonLine } from '../../storage/inspect/inspect-text.ts';
-import { nameOfLog } from '../../logs/log-name.ts';
 import { readLog } from '../../logs/log-of.ts';
 import { findDoubts, findQuietLogs, withoutOldErrors } from '../../logs/log-doubts.ts';
 import { readDisks, type ReadOptions } from '../../storage/inspect/read-disks.ts';
-import { summary, summaryRow } from '../../storage/inspect/summary.ts';
+import { summaryRow } from '../../storage/inspect/summary.ts';
 import type { Row } from '../../storage/inspect/subcommand.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
 import { acrossRotations } from '../../logs/rotated-logs.ts';
@@ -51,9 +45,6 @@ export interface TextReader {
 	read(lines: readonly string[], name: string): LogDigest | undefined;
 	judge(files: PreparedFiles, options: JudgeOptions): Report;
 }
-
-/** With more logs, or with several and a cause, the text has one line about all of them, and one entry for each check. */
-const maxListedLogs = 3;
 
 /** Facts and problems of members' files and logs. */
 export interface JudgedFiles {
@@ -109,59 +100,10 @@ export async function judgeFiles(
 	};
 }
 
-function logRow(log: LogDigest): Row {
+export function logRow(log: LogDigest): Row {
 	const { document, lines, foreign, memberId, first, last } = log;
 	const timeOf = (time: number | undefined) => (time === undefined ? undefined : new Date(time).toISOString());
 	return { log: document, lines, foreign, memberId, first: timeOf(first), last: timeOf(last) };
-}
-
-const logColumns = () => ({
-	log: t('log'),
-	lines: t('lines'),
-	foreign: t('unrecognized lines'),
-	memberId: t('member'),
-	first: t('first line'),
-	last: t('last line'),
-});
-
-/** For a log, the cause comes first. For etcd's own files, their content. */
-export function judgedText({ rows, disks, logs, report }: JudgedFiles, details = false): string {
-	const ofDisks = disks.map((disk, index) =>
-		cardText(summary.columns(), rows.length > 1 ? { path: disk.document, ...rows[index] } : (rows[index] ?? {})),
-	);
-	const isAboutCause = !details && Boolean(report.causes?.length);
-	const isBrief = !details && logs.length > (isAboutCause ? 1 : maxListedLogs);
-	const ofLogs = isBrief
-		? [`${t('Read {0} logs. Use --details to list them, and all findings.', logs.length)}\n`]
-		: (isAboutCause ? [] : logs).map(log => cardText(logColumns(), { ...logRow(log), log: nameOfLog(log.document) }));
-	const members = etcdDisksOf(disks);
-	const comparison = members.length > 1 ? [comparisonText(compareDisks(members))] : [];
-	return [...ofDisks, ...comparison, toFindingsText(report, { details, isBrief }), ...ofLogs].join('\n');
-}
-
-/** The ranking for a recovery, best first, with obstacles. */
-function comparisonText({ ranked, best }: DiskComparison): string {
-	const lines = ranked.map(each =>
-		[
-			`  ${diskLabel(each)}`,
-			t('commit index {0}', each.committed ?? '-'),
-			t('last log index {0}', each.lastIndex ?? '-'),
-			t('term {0}', each.lastTerm ?? '-'),
-			t('revision {0}', each.revision ?? '-'),
-			...[...each.obstacles, ...(each.onlyAlone ?? [])].map(({ message }) => message),
-		].join('  '),
-	);
-	const head = best
-		? t('Most complete data: {0}.', diskLabel(best))
-		: t('None of these contains a complete member to start a cluster from.');
-	return `${[head, ...lines].join('\n')}\n`;
-}
-
-/** One line per path, then one with the report. */
-export function judgedJson({ rows, disks, report }: JudgedFiles, quorum: string): string {
-	const members = etcdDisksOf(disks);
-	const comparison = members.length > 1 ? { comparison: { ...compareDisks(members) } } : {};
-	return [...rows.map(jsonLine), jsonLine({ report: jsonReportOf(report, quorum), ...comparison })].join('');
 }
 
 /** Only the checks that apply to the given kinds of files. `quiet` logs need not show that their program runs. */

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { explainFiles } from '../../../../src/app/explain-text.ts';
-import { judgedText } from '../../../../src/app/text/judge-files.ts';
+import { judgedText } from '../../../../src/cli/inspect/judged-files.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { walkBucket, rootBucket, Visited } from '../../../../src/storage/format/bbolt/bbolt-bucket.ts';
 import { openDatabase } from '../../../../src/storage/format/database.ts';
