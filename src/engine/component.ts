@@ -16,3 +16,15 @@ export function accountsFor(broken: Component, missed: Component): boolean {
 	const isNeeded = broken.program === missed.program || dependencies[missed.program]?.includes(broken.program) === true;
 	return isNeeded && (missed.node === undefined || missed.node === broken.node);
 }
+
+const ipOfAddress = /^(?:[\d.]+|\[[\da-f:]+\])(?=:)/;
+
+/** A member of etcd at each of its hosts with a port. For a peer URL with a name, the errors of its peers have the IP address. */
+export function listEtcdAt(addresses: readonly string[]): Component[] {
+	const ips = addresses.flatMap(address => ipOfAddress.exec(address)?.[0] ?? []);
+	const ports = addresses
+		.filter(address => !ipOfAddress.test(address))
+		.flatMap(address => /:\d+$/.exec(address)?.[0] ?? []);
+	const resolved = ips.flatMap(ip => ports.map(port => ip + port));
+	return [...addresses, ...resolved].map(node => ({ program: 'etcd', node }));
+}

@@ -1,4 +1,5 @@
-import { conditionOf } from '../../model/kubernetes.ts';
+import { listOwnNames, machinesOf } from '../../host/analysis/machine.ts';
+import { conditionOf, type KubeObject } from '../../model/kubernetes.ts';
 import { namesOf } from '../../base/name-list.ts';
 import {
 	areBarePods,
@@ -57,8 +58,15 @@ export default manualCause({
 		const symptoms = findings.filter(({ check }) => nodeSymptoms.includes(check));
 		// A workload can have pods on several workers. Each etcd member has its own place in the order of actions, unless
 		// all kubelets have stopped, which is one fault. A host that was read replaces only the cause of its own node.
-		const areAll = !facts.hosts && stopped.length === nodes.objects.length;
-		for (const group of Map.groupBy(stopped, node => (runsEtcd(node) && !areAll ? node : undefined)).values()) {
+		const areAll = stopped.length === nodes.objects.length;
+		const read = machinesOf(facts.hosts ?? []).flatMap(listOwnNames);
+		const findGroup = (node: KubeObject): KubeObject | 'unread' | 'workers' => {
+			if (areAll && !read.includes(node.metadata.name)) {
+				return 'unread';
+			}
+			return runsEtcd(node) ? node : 'workers';
+		};
+		for (const group of Map.groupBy(stopped, findGroup).values()) {
 			const names = group.map(({ metadata }) => metadata.name);
 			const [name = ''] = names;
 			const workers = group.filter(node => !runsEtcd(node)).slice(0, maxHosts);

@@ -16,7 +16,7 @@ import { nameOfLog } from '../log-name.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
 import { withoutLoggerFields } from '../logged-errors.ts';
-import { matchMessage } from '../reason.ts';
+import { matchMessage, type LogReason } from '../reason.ts';
 import { isRetried } from '../rules/rule.ts';
 import { findingsAbout, findingsIn, isAboutPeers, joinLogs, lacksQuorum, symptoms } from './log-findings.ts';
 import { missServer } from './missed-server.ts';
@@ -104,10 +104,17 @@ function rejectsClient({ reason, log }: ReasonInLog): boolean {
 /** All clients of a server see these faults of its certificate. */
 const ofServerCertificate = /^(?:api-server|etcd)\/(?:unknown-authority|expired|not-yet-valid|wrong-name)$/;
 
-/** One cause for all members with this reason, unless each needs a replacement of its own. */
+/** One cause for all programs with this reason, unless each needs a replacement of its own. */
 function joinMembers(proposed: Proposed<ManualStep>, { log, reason, isUncertain }: ReasonInLog): Proposed<ManualStep> {
 	if (reason.address !== undefined && ofServerCertificate.test(reason.id)) {
 		return { ...proposed, sameFault: joinLogs([reason.id, reason.address], log, proposed) };
+	}
+	// A command has the files and credentials of its user.
+	const isService = log.program !== undefined && !['etcd', ...commands].includes(log.program);
+	if (isService && !reason.isSymptom && !isUncertain) {
+		const subject = findSharedSubject(reason);
+		const key = [reason.id, subject, proposed.action];
+		return subject === undefined ? proposed : { ...proposed, sameFault: joinLogs(key, log, proposed) };
 	}
 	if (log.program !== 'etcd' || reason.needsReplacement) {
 		return proposed;
@@ -115,6 +122,14 @@ function joinMembers(proposed: Proposed<ManualStep>, { log, reason, isUncertain 
 	const ofAll = matchMessage(reason.line, { program: 'etcd', name: 'etcd' })?.reason;
 	const { because } = ofAll?.id === reason.id && !isUncertain ? ofAll : proposed;
 	return { ...proposed, sameFault: joinLogs(reason.key, log, { ...proposed, because }) };
+}
+
+/** The server or file that several programs can fail on. Each has its own permissions. */
+function findSharedSubject({ id, target, address, path, line }: LogReason): string | undefined {
+	if (id === 'api-server/unauthorized') {
+		return address ?? target;
+	}
+	return target === 'file' ? (path ?? /\/etc\/[\w./-]{1,200}/.exec(line)?.[0]) : undefined;
 }
 
 /** The error that ended a command, unless it is the line of a reason. */

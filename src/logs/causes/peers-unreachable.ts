@@ -14,7 +14,7 @@ import {
 	type UnreachablePeers,
 } from '../unreachable-peers.ts';
 import { findingsIn, lacksQuorum, symptoms } from './log-findings.ts';
-import { findStoppedPeers, hasOwnExit } from './stopped-members.ts';
+import { findStoppedPeers, hasOwnExit, hasReturned } from './stopped-members.ts';
 
 /** The log of an etcd member shows that its connections to peers fail, and why. */
 export default manualCause({
@@ -44,6 +44,7 @@ export default manualCause({
 					other !== log && reasonsOf(other).some(({ reason }) => !reason.isSymptom && reason.layer !== 'workloads'),
 			);
 			const isSeenElsewhere = facts.statuses !== undefined || stopped.length > 0;
+			const absent = peers.filter(({ address }) => !hasReturned(address, log, logs));
 			yield {
 				because,
 				evidence,
@@ -56,7 +57,7 @@ export default manualCause({
 					describe: () => ({ action, evidence: [...evidence, ...describeOthers(others, because)] }),
 				},
 				// Only a closed port follows from an exit.
-				misses: areAllRefused ? peers.map(({ address }) => ({ program: 'etcd', node: address })) : [],
+				misses: areAllRefused ? absent.map(({ address }) => ({ program: 'etcd', node: address })) : [],
 				breaks: lacksQuorum(log) ? [{ program: 'etcd' }] : [],
 				span: { until: log.last },
 				explains: findingsIn(log, findings).filter(({ check }) => mayBeAlone || check !== 'log/etcd-unreachable'),

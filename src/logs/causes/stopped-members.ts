@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { Proposed } from '../../engine/candidate.ts';
+import { listEtcdAt } from '../../engine/component.ts';
 import { isPortClosed } from '../../etcd/analysis/quorum.ts';
 import type { ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -45,6 +46,17 @@ export function findStoppedPeers(log: LogDigest, logs: readonly LogDigest[]): st
 	return areStopped ? peers.map(({ address }) => address) : [];
 }
 
+/** Whether the member at this address has started while `witness` logged, and both have quorum. Its port was closed until then. */
+export function hasReturned(address: string, witness: LogDigest, logs: readonly LogDigest[]): boolean {
+	const { first = Infinity } = witness;
+	const hasStarted = ({ tail = [] }: LogDigest): boolean =>
+		tail.some(({ phase, time = 0 }) => phase === 'ready' && time > first);
+	return (
+		!lacksQuorum(witness) &&
+		logs.some(log => log.addresses?.includes(address) && log.isRunning && hasStarted(log) && !lacksQuorum(log))
+	);
+}
+
 /** Adds to the cause of a member's exit what etcdctl and the other members have seen of it. */
 export function withEffectsOfExit(
 	proposed: Proposed<ManualStep>,
@@ -69,7 +81,7 @@ export function withEffectsOfExit(
 	return {
 		...proposed,
 		explains: [...(proposed.explains ?? []), ...refused],
-		breaks: [undefined, ...(log.addresses ?? [])].map(node => ({ program: 'etcd', node })),
+		breaks: [{ program: 'etcd' }, ...listEtcdAt(log.addresses ?? [])],
 		leadsTo: ['etcd/member-down'],
 		...(isQuorumLost && {
 			impact: 'outage',

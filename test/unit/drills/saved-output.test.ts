@@ -13,11 +13,20 @@ const listIds = ({ report }) => (report.causes ?? []).map(({ cause }) => cause);
 describe('The saved logs of several members', function () {
 	this.timeout(120_000);
 
-	for (const name of ['etcd-1-000', 'etcd-1-001', 'etcd-1-016']) {
+	for (const name of ['etcd-1-000', 'etcd-1-001', 'etcd-1-006', 'etcd-1-016', 'etcd-1-046', 'etcd-3-013']) {
 		it(`give one cause for an exit and all that others saw of it: ${name}`, async () => {
 			assert.deepEqual(listIds(await inspect(readFiles(name))), ['log/member-exits']);
 		});
 	}
+
+	it('give one cause for a closed port, also if its peer URL has a name', async () => {
+		assert.deepEqual(listIds(await inspect(readFiles('etcd-1-002'))), ['etcd/member-down']);
+	});
+
+	it('keep a missed peer as a cause if no log shows its return', async () => {
+		const files = readFiles('etcd-1-046').filter(([file]) => file !== 'etcd-1.log');
+		assert.ok(listIds(await inspect(files)).includes('log/peers-unreachable'));
+	});
 
 	it('keep the missing peer as a cause if the member that exits has another address', async () => {
 		const elsewhere = (text, file) => (file === 'etcd-1.log' ? text.replaceAll('10.78.0.11', '10.78.0.91') : text);
@@ -62,4 +71,19 @@ describe('The saved logs of several members', function () {
 			assert.deepEqual([second.code, listIds(second)], [first.code, listIds(first)]);
 		});
 	}
+});
+
+describe('The saved logs of several programs', () => {
+	it('give one cause for a file that they share, and two for two files', async () => {
+		const other = (text, file) => (file === 'kubelet.log' ? text.replaceAll('pki/ca.crt', 'pki/own.crt') : text);
+		assert.equal(listIds(await inspect(readFiles('kubeadm-1-006'))).length, 1);
+		assert.equal(listIds(await inspect(readFiles('kubeadm-1-006', other))).length, 2);
+	});
+
+	it('give one cause for the services that a server rejects, and name their logs', async () => {
+		const { report } = await inspect(readFiles('kubeadm-4-010'));
+		const rejected = report.causes.filter(({ because }) => /credentials of (?!kubectl)/.test(because));
+		assert.equal(rejected.length, 1);
+		assert.match(rejected[0].evidence.join(), /kube-scheduler\.log/);
+	});
 });

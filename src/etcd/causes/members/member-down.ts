@@ -1,4 +1,5 @@
 import type { Candidate } from '../../../engine/candidate.ts';
+import { listEtcdAt } from '../../../engine/component.ts';
 import { installationOf } from '../../../procedures/find-installation.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findHistory, type HistoryFacts } from '../../analysis/history/member-history.ts';
@@ -102,7 +103,7 @@ export default cause({
 					: adviseIfGone(isAbsent ? down : [], facts)),
 			],
 			reliesOn: { silent: down },
-			breaks: down.flatMap(each => listAddresses(each, facts)).map(node => ({ program: 'etcd', node })),
+			breaks: down.flatMap(each => listEtcdAt(listAddresses(each, facts))),
 			// The cause on its host follows from this one if a member only hangs.
 			...(hanging.length === 0 && { followsFrom: other => explainsAll(other, down, isLost) }),
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
