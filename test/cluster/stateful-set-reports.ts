@@ -8,7 +8,7 @@ export const setReports = {
 	nospace: { first: /^Writes fail because .*reached its space quota/, cause: 'etcd/space-used-up' },
 	'scaled-down': { first: /fail because the StatefulSet is scaled to 1/, cause: 'kubernetes/etcd-pod-fails' },
 	'data-lost': { first: /because store-1 has lost its data/, cause: 'kubernetes/etcd-pod-fails' },
-	removed: { first: /store-2 was removed from the cluster/, cause: 'kubernetes/etcd-pod-fails' },
+	removed: { first: /store-2 has logged that it was removed/, cause: 'kubernetes/etcd-pod-fails' },
 } as const;
 
 export type SetState = keyof typeof setReports;

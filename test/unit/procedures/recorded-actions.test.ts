@@ -24,11 +24,13 @@ const renamed: Partial<Record<InstallationName, readonly (readonly [RegExp, stri
 	],
 };
 
-function moveHost(name: InstallationName, host: Recorded): Recorded {
+function rename(name: InstallationName, fact: Recorded): Recorded {
 	const names = [[/kubeadm/g, 'setup'], [/\.conf\b/g, '.kubeconfig'], ...(renamed[name] ?? [])] as const;
-	const { state, ...rest } = JSON.parse(
-		names.reduce((text, [old, own]) => text.replace(old, own), JSON.stringify(host)),
-	);
+	return JSON.parse(names.reduce((text, [old, own]) => text.replace(old, own), JSON.stringify(fact)));
+}
+
+function moveHost(name: InstallationName, host: Recorded): Recorded {
+	const { state, ...rest } = rename(name, host);
 	if (!state || name !== 'rke2') {
 		return { ...rest, ...(state && { state: { ...state, distribution: name } }) };
 	}
@@ -53,7 +55,8 @@ function putIn(name: InstallationName, { hosts, ...facts }: Recorded): Recorded 
 	return {
 		...facts,
 		etcdAccess,
-		...(pods && { pods }),
+		// A step can have the value that the pods of the other nodes have.
+		...(pods && { pods: hosts && renamed[name] ? rename(name, pods) : pods }),
 		...(hosts && renamed[name] && { hosts: hosts.map((host: Recorded) => moveHost(name, host)) }),
 	};
 }

@@ -90,9 +90,11 @@ function compare(name: string, recording: string): string[] {
 	}
 	const lists = Object.fromEntries(resourceNames.flatMap(each => (facts[each] ? [[each, facts[each]]] : [])));
 	const references = facts.clusterApiReferences && { clusterApiReferences: facts.clusterApiReferences };
-	const expected = causesOf(judge({ facts: { ...lists, ...references, now: facts.now }, gaps: {} }));
 	const objects = facts.clusterApiReferences?.objects.map(object => ({ object, origin, detail: 'whole' as const }));
 	const saved = joinSaved([save(facts), { objects: objects ?? [], collectedAt: facts.now }]);
+	// A collection takes time, so saved Leases are judged at their last renewal.
+	if (facts.leases) lists['leases'] = { ...facts.leases, readAt: collectSaved(saved).facts.leases?.readAt };
+	const expected = causesOf(judge({ facts: { ...lists, ...references, now: facts.now }, gaps: {} }));
 	const find = (part: Saved): string[] => {
 		const report = judge(collectSaved(part));
 		return [...causesOf(report), ...(report.crashed ?? [])];
