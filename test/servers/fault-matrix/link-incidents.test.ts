@@ -40,8 +40,11 @@ async function assertReport(incident: LinkIncident, cluster: Cluster): Promise<J
 	const { stdout } = await quorum(['diagnose', '--replay', recording]);
 	assert.match(report.summary ?? '', incident.says, stdout);
 	assert.equal(report.causes[0]?.cause, incident.cause, stdout);
-	const { stdout: details } = await quorum(['diagnose', '--replay', recording, '--details']);
-	incident.advises?.forEach(advice => assert.match(details.replace(/\s+/g, ' '), advice));
+	incident.advises?.forEach(advice => assert.match(stdout.replace(/\s+/g, ' '), advice));
+	if (incident.inDetails) {
+		const { stdout: details } = await quorum(['diagnose', '--replay', recording, '--details']);
+		assert.match(details.replace(/\s+/g, ' '), incident.inDetails);
+	}
 	if (!incident.hasFailedMembers) {
 		assert.equal(report.causes.length, incident.cause ? 1 : 0, stdout);
 		assert.doesNotMatch(stdout, /recover assess|member replace|Start the failed/);

@@ -11,6 +11,7 @@ export interface LinkIncident {
 	readonly says: RegExp;
 	/** What the text must also say. */
 	readonly advises?: readonly RegExp[];
+	readonly inDetails?: RegExp;
 	/** Whether each printed test of the network succeeds during the fault. All do after the repair. */
 	readonly testsPass?: readonly boolean[];
 	/** Members that have failed, and so may be started or recovered. */
@@ -122,7 +123,8 @@ export const linkIncidents: readonly LinkIncident[] = [
 		fault: 'three-clusters',
 		cause: 'etcd/separate-clusters',
 		says: because(`${all} are 3 separate clusters with different data`),
-		advises: [/act now/, /rack-0 8e9e05c52164694d .* rack-1 8e9e05c52164694d .* rack-2 8e9e05c52164694d /],
+		advises: [/act now/],
+		inDetails: /rack-0 8e9e05c52164694d .* rack-1 8e9e05c52164694d .* rack-2 8e9e05c52164694d /,
 	},
 ];
 
