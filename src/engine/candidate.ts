@@ -9,8 +9,8 @@ import type { Premises, Span } from './premises.ts';
 export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	/** Default: all findings that the cause was given. */
 	readonly explains?: readonly Finding[];
-	/** For a cause that has several public IDs. */
-	readonly variant?: Variant;
+	/** For a cause that has several public IDs, titles or faults. */
+	readonly variant?: Partial<Variant>;
 	/** Its line in a file of a host. Files of the workspace are found by `anchor`. */
 	readonly location?: Location | undefined;
 	/** The field with the mistake, in each object that has it. The findings about that object are shown there. */
@@ -55,6 +55,8 @@ export interface SameFault {
 export interface Variant {
 	readonly id: string;
 	readonly title: string;
+	/** For an ID that stands for many faults. */
+	readonly fault?: string | undefined;
 }
 
 export interface OffLimits {

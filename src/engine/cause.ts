@@ -134,13 +134,14 @@ function* findCandidates(
 	if (possible.length > 0 && each.needs.every(name => facts[name] !== undefined)) {
 		// Safe because every fact of `needs` is present.
 		for (const proposed of each.find(facts as Facts, possible, listRestored, settings)) {
-			const { explains = possible, variant = { id: each.id, title: t(each.title) } } = proposed;
+			const { explains = possible, variant } = proposed;
+			const { id = each.id, title = t(each.title) } = variant ?? {};
 			// Hosts are off limits even if no finding is about them.
 			if (explains.length > 0 || proposed.offLimits) {
 				const isFallback = proposed.isFallback ?? each.isFallback ?? false;
 				const isProved = proposed.isProved ?? each.isProved ?? false;
 				const steps = write(proposed.action, isProved);
-				found.push({ ...variant, isFallback, isProved, proposed, steps, findings: explains });
+				found.push({ id, title, isFallback, isProved, proposed, steps, findings: explains });
 			}
 		}
 	}
@@ -161,6 +162,7 @@ export function toFoundCause(candidate: Candidate): FoundCause {
 	const { because, evidence, impact, layer, effect, anchor, location, urgentIf } = proposed;
 	return {
 		cause: id,
+		...(proposed.variant?.fault !== undefined && { fault: proposed.variant.fault }),
 		title,
 		because,
 		evidence,
@@ -173,6 +175,7 @@ export function toFoundCause(candidate: Candidate): FoundCause {
 		...(after && { after }),
 		...(layer !== undefined && { layer }),
 		...(effect !== undefined && { effect }),
+		...(proposed.isUrgent && { isUrgent: true }),
 		...(urgentIf !== undefined && { urgentIf }),
 		...(anchor && { anchor }),
 		...(location && { location }),

@@ -28,3 +28,8 @@ export function listEtcdAt(addresses: readonly string[]): Component[] {
 	const resolved = ips.flatMap(ip => ports.map(port => ip + port));
 	return [...addresses, ...resolved].map(node => ({ program: 'etcd', node }));
 }
+
+/** The connections of each of these members to its peers. */
+export function listLinksOf(members: readonly { readonly id: string }[]): Component[] {
+	return members.map(({ id }) => ({ program: 'etcd-links', node: id }));
+}

@@ -3,7 +3,7 @@ import type { Explained, ExplainedCause } from './explain.ts';
 /** `if-used`: now, for clients that Quorum cannot see. `none`: it ends by itself. */
 export type Urgency = 'now' | 'if-used' | 'morning' | 'none';
 
-export type JudgedCause = Pick<ExplainedCause, 'impact' | 'steps' | 'urgentIf'> &
+export type JudgedCause = Pick<ExplainedCause, 'impact' | 'steps' | 'urgentIf' | 'isUrgent'> &
 	Partial<Pick<ExplainedCause, 'findings'>>;
 export type ClusterStates = Pick<Explained, 'state' | 'kubernetes'>;
 
@@ -16,7 +16,7 @@ export function decideUrgency(cause: JudgedCause, { state, kubernetes }: Cluster
 	const isUnknown = state?.reads === 'unknown' && kubernetes === undefined && urgentIf === undefined;
 	const isHarmless = impact === 'load' || (impact === 'redundancy' && (state?.tolerates ?? 0) > 0);
 	const isPartOfOutage = state?.reads === 'fail' && findings.some(({ severity }) => severity === 'error');
-	if (isUnknown || !isHarmless || isPartOfOutage) {
+	if (cause.isUrgent || isUnknown || !isHarmless || isPartOfOutage) {
 		return 'now';
 	}
 	return urgentIf === undefined ? 'morning' : 'if-used';

@@ -1,9 +1,10 @@
 import { t } from '../base/localize.ts';
 import type { LogReason } from './reason.ts';
 
-/** Each rule and each last link of an error is in one row. */
-const faults: readonly { readonly title: string; readonly reasons: readonly string[] }[] = [
+/** Each rule and each last link of an error is in one row. Rows share an ID if other sources cannot tell them apart. */
+const faults: readonly { readonly id: string; readonly title: string; readonly reasons: readonly string[] }[] = [
 	{
+		id: 'certificate-expired',
 		title: 'Certificate has expired or is not valid yet',
 		reasons: [
 			'expired',
@@ -17,10 +18,12 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'certificate-unusable',
 		title: 'Certificate is from another CA',
 		reasons: ['unknown-authority', 'etcd-client-other-ca', 'api-server-client-other-ca', 'kubeadm-ca-hash'],
 	},
 	{
+		id: 'certificate-unusable',
 		title: 'Certificate is not valid for this name or use',
 		reasons: [
 			'wrong-name',
@@ -32,10 +35,12 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'certificate-unusable',
 		title: 'Certificate is rejected',
 		reasons: ['client-rejected', 'etcd-peer-certificate-rejected', 'etcd-own-certificate-rejected'],
 	},
 	{
+		id: 'certificate-unusable',
 		title: 'Certificate or key is missing or unusable',
 		reasons: [
 			'key-mismatch',
@@ -51,10 +56,12 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'tls-mismatch',
 		title: 'Only one side uses TLS',
 		reasons: ['wrong-scheme', 'etcd-client-without-tls', 'etcdctl-without-tls', 'k3s-temporary-etcd-tls'],
 	},
 	{
+		id: 'credentials-rejected',
 		title: 'Token or credentials are not accepted',
 		reasons: [
 			'unauthorized',
@@ -72,6 +79,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'permission-denied',
 		title: 'Permission is denied',
 		reasons: [
 			'permission',
@@ -85,6 +93,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'setting-unknown',
 		title: 'Flag or setting is not known',
 		reasons: [
 			'unknown-flag',
@@ -99,6 +108,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'setting-invalid',
 		title: 'Setting has an invalid value',
 		reasons: [
 			'locked-feature-gate',
@@ -115,6 +125,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'setting-missing',
 		title: 'Required setting is missing',
 		reasons: [
 			'runtime-endpoint-missing',
@@ -125,6 +136,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'settings-conflict',
 		title: 'Settings contradict each other',
 		reasons: [
 			'k3s-setting-differs',
@@ -139,6 +151,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'file-refused',
 		title: 'Configuration file cannot be used',
 		reasons: [
 			'file-syntax',
@@ -154,6 +167,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'kubeconfig-unusable',
 		title: 'Kubeconfig is missing or invalid',
 		reasons: [
 			'kubeconfig-incomplete',
@@ -164,10 +178,12 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'file-missing',
 		title: 'File is missing',
 		reasons: ['not-found', 'kubelet-not-joined', 'kubelet-resolv-conf', 'host-path-missing'],
 	},
 	{
+		id: 'program-unusable',
 		title: 'Program cannot be run',
 		reasons: [
 			'not-executable',
@@ -182,6 +198,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'versions-apart',
 		title: 'Versions do not fit together',
 		reasons: [
 			'etcd-version-skipped',
@@ -199,6 +216,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'data-corrupt',
 		title: 'Data is damaged',
 		reasons: [
 			'sqlite-damaged',
@@ -213,12 +231,18 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'data-missing',
 		title: 'Data is missing or outdated',
 		reasons: ['etcd-data-lost', 'etcd-old-data', 'k3s-no-bootstrap-data', 'k3s-files-newer'],
 	},
-	{ title: 'Data cannot be decrypted', reasons: ['api-server-cannot-decrypt'] },
-	{ title: 'Database is locked', reasons: ['sqlite-locked', 'etcd-data-locked', 'etcd-database-awaited'] },
+	{ id: 'data-not-decrypted', title: 'Data cannot be decrypted', reasons: ['api-server-cannot-decrypt'] },
 	{
+		id: 'database-locked',
+		title: 'Database is locked',
+		reasons: ['sqlite-locked', 'etcd-data-locked', 'etcd-database-awaited'],
+	},
+	{
+		id: 'state-left',
 		title: 'State of an earlier run is in the way',
 		reasons: [
 			'k3s-reset-repeated',
@@ -230,6 +254,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'not-a-member',
 		title: 'Member does not belong to the cluster',
 		reasons: [
 			'k3s-member-removed',
@@ -240,6 +265,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'member-change-stuck',
 		title: 'Change of the members does not finish',
 		reasons: [
 			'talos-etcd-waits',
@@ -251,19 +277,26 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'port-in-use',
 		title: 'Name, address or port is in use',
 		reasons: ['address-in-use', 'k3s-name-taken', 'etcd-peer-url-taken', 'kubeadm-port-in-use', 'kubeadm-node-exists'],
 	},
 	{
+		id: 'address-missing',
 		title: 'Host lacks the address in its configuration',
 		reasons: ['no-address', 'k3s-node-ip-missing', 'kubelet-node-ip'],
 	},
-	{ title: 'Address leads to another program', reasons: ['k3s-server-wrong-port', 'kubectl-not-an-api-server'] },
-	{ title: 'Name does not resolve', reasons: ['unknown-host', 'coredns-loop'] },
-	{ title: 'Proxy is in the way', reasons: ['proxy', 'kubeadm-proxy'] },
-	{ title: 'Network has no route', reasons: ['no-route', 'api-server-no-route'] },
-	{ title: 'Connection is refused or closed', reasons: ['refused', 'closed'] },
 	{
+		id: 'address-wrong',
+		title: 'Address leads to another program',
+		reasons: ['k3s-server-wrong-port', 'kubectl-not-an-api-server'],
+	},
+	{ id: 'name-unresolved', title: 'Name does not resolve', reasons: ['unknown-host', 'coredns-loop'] },
+	{ id: 'proxy-in-the-way', title: 'Proxy is in the way', reasons: ['proxy', 'kubeadm-proxy'] },
+	{ id: 'no-route', title: 'Network has no route', reasons: ['no-route', 'api-server-no-route'] },
+	{ id: 'connection-refused', title: 'Connection is refused or closed', reasons: ['refused', 'closed'] },
+	{
+		id: 'server-silent',
 		title: 'Server does not respond',
 		reasons: [
 			'timeout',
@@ -278,6 +311,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'etcd-unavailable',
 		title: 'etcd does not serve requests',
 		reasons: [
 			'k3s-etcd-silent',
@@ -292,6 +326,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'api-server-unavailable',
 		title: 'API server does not serve requests',
 		reasons: [
 			'k3s-waits-for-api-server',
@@ -303,6 +338,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'runtime-unusable',
 		title: 'Container runtime does not work',
 		reasons: [
 			'k3s-containerd-exits',
@@ -316,6 +352,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'program-stopped',
 		title: 'Program has stopped or keeps restarting',
 		reasons: [
 			'unit-fails',
@@ -330,6 +367,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'node-not-ready',
 		title: 'Node is not registered or not ready',
 		reasons: [
 			'kubelet-node-deleted',
@@ -342,19 +380,37 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 			'pod-node-not-ready',
 		],
 	},
-	{ title: 'Disk is full', reasons: ['no-space', 'sqlite-full', 'etcd-disk-full', 'kubelet-disk-pressure'] },
-	{ title: 'Disk fails or is read-only', reasons: ['read-only', 'io-error'] },
 	{
+		id: 'disk-full',
+		title: 'Disk is full',
+		reasons: ['no-space', 'sqlite-full', 'etcd-disk-full', 'kubelet-disk-pressure'],
+	},
+	{ id: 'disk-fails', title: 'Disk fails or is read-only', reasons: ['read-only', 'io-error'] },
+	{
+		id: 'slow-disk',
 		title: 'Disk or database is too slow',
 		reasons: ['etcd-disk-slow', 'lease-lost-with-slow-sql', 'lease-lost-with-slow-disk'],
 	},
-	{ title: 'Quota is used up', reasons: ['etcd-quota-exceeded', 'quota-exceeded', 'capi-cloud-quota'] },
-	{ title: 'Memory is used up', reasons: ['no-memory', 'out-of-memory', 'container-out-of-memory'] },
-	{ title: 'Limit of files or processes is reached', reasons: ['too-many-files', 'no-process', 'inotify-limit'] },
-	{ title: 'Probes of the kubelet are refused', reasons: ['probe-refused'] },
-	{ title: 'Clock is wrong', reasons: ['clock'] },
-	{ title: 'Swap is on', reasons: ['kubelet-swap', 'kubeadm-swap', 'kubeadm-swap-warning'] },
 	{
+		id: 'quota-used-up',
+		title: 'Quota is used up',
+		reasons: ['etcd-quota-exceeded', 'quota-exceeded', 'capi-cloud-quota'],
+	},
+	{
+		id: 'out-of-memory',
+		title: 'Memory is used up',
+		reasons: ['no-memory', 'out-of-memory', 'container-out-of-memory'],
+	},
+	{
+		id: 'limit-reached',
+		title: 'Limit of files or processes is reached',
+		reasons: ['too-many-files', 'no-process', 'inotify-limit'],
+	},
+	{ id: 'probe-refused', title: 'Probes of the kubelet are refused', reasons: ['probe-refused'] },
+	{ id: 'clock-wrong', title: 'Clock is wrong', reasons: ['clock'] },
+	{ id: 'swap-on', title: 'Swap is on', reasons: ['kubelet-swap', 'kubeadm-swap', 'kubeadm-swap-warning'] },
+	{
+		id: 'kernel-unfit',
 		title: 'Kernel lacks a feature or setting',
 		reasons: [
 			'k3s-kernel-parameter',
@@ -370,6 +426,7 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 		],
 	},
 	{
+		id: 'preflight-fails',
 		title: 'Preflight check fails',
 		reasons: [
 			'k3s-etcd-user-missing',
@@ -381,18 +438,33 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 			'capi-preflight',
 		],
 	},
-	{ title: 'Upgraded component does not start', reasons: ['kubeadm-upgrade-pod', 'kubeadm-upgrade-rolled-back'] },
-	{ title: 'No address is left for pods', reasons: ['node-cidrs-exhausted', 'cni-addresses-exhausted'] },
 	{
+		id: 'upgrade-fails',
+		title: 'Upgraded component does not start',
+		reasons: ['kubeadm-upgrade-pod', 'kubeadm-upgrade-rolled-back'],
+	},
+	{
+		id: 'pod-addresses-used-up',
+		title: 'No address is left for pods',
+		reasons: ['node-cidrs-exhausted', 'cni-addresses-exhausted'],
+	},
+	{
+		id: 'pod-network-down',
 		title: 'Pod network does not work',
 		reasons: ['flannel-pod-cidr', 'cni-agent-down', 'cni-bgp-down', 'service-network-broken', 'cni-not-configured'],
 	},
-	{ title: 'Image cannot be pulled', reasons: ['registry', 'pod-image-backoff', 'kubeadm-sandbox-registry'] },
 	{
+		id: 'image-pull-fails',
+		title: 'Image cannot be pulled',
+		reasons: ['registry', 'pod-image-backoff', 'kubeadm-sandbox-registry'],
+	},
+	{
+		id: 'request-rejected',
 		title: 'API server rejects a request',
 		reasons: ['not-admitted', 'object-invalid', 'webhook-denies', 'pod-security'],
 	},
 	{
+		id: 'object-missing',
 		title: 'Object or API does not exist',
 		reasons: [
 			'api-missing',
@@ -402,16 +474,17 @@ const faults: readonly { readonly title: string; readonly reasons: readonly stri
 			'storage-class-not-found',
 		],
 	},
-	{ title: 'No node fits a pod', reasons: ['pod-unschedulable'] },
+	{ id: 'no-node-fits', title: 'No node fits a pod', reasons: ['pod-unschedulable'] },
 	{
+		id: 'machine-change-stuck',
 		title: 'Change of a Machine is held back',
 		reasons: ['capi-remediation-refused', 'capi-drain-blocked', 'capi-infrastructure-waiting'],
 	},
 ];
 
-/** The title of a cause with this reason, the same for a paste, a pod and a host. Undefined for an error that is only quoted. */
-export function nameFault({ id }: Pick<LogReason, 'id'>): string | undefined {
+/** The ID and title of the fault, the same for a paste, a pod and a host. Undefined for an error that is only quoted. */
+export function nameFault({ id }: Pick<LogReason, 'id'>): { fault: string; title: string } | undefined {
 	const name = id.startsWith('registry/') ? 'registry' : id.replace(/^.*\//, '');
-	const fault = faults.find(({ reasons }) => reasons.includes(name));
-	return fault && t(fault.title);
+	const row = faults.find(({ reasons }) => reasons.includes(name));
+	return row && { fault: row.id, title: t(row.title) };
 }

@@ -93,7 +93,12 @@ function showsHealth({ program, isRunning, ending }: LogDigest): boolean {
 
 /** Errors of a running program that recur up to the end, and that nothing explains. Those about one workload do not count. */
 function findOpenErrors(log: LogDigest): LogMessage[] {
-	return (log.isRunning ? findLoggedErrors(log.tail ?? [], findWriter(log)) : [])
+	return log.isRunning ? findLastingErrors(log) : [];
+}
+
+/** `findOpenErrors`, also without a sign that the program runs. */
+export function findLastingErrors(log: LogDigest): LogMessage[] {
+	return findLoggedErrors(log.tail ?? [], findWriter(log))
 		.filter(({ match, recurs, hasEnded }) => !match && recurs && !hasEnded)
 		.map(({ message }) => message)
 		.filter(

@@ -8,6 +8,7 @@ export type { ClusterState, KubernetesState } from './shapes/state-shape.ts';
 /** The fields that the engine adds or converts when it stores an explanation. */
 type SetByEngine =
 	| 'cause'
+	| 'fault'
 	| 'title'
 	| 'action'
 	| 'steps'

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { moment, number, text, texts, type Infer } from '../base/schema.ts';
+import { flag, moment, number, text, texts, type Infer } from '../base/schema.ts';
 
 export type LogGroup = Infer<typeof logGroup>;
 const logGroup = v.object({
@@ -52,6 +52,16 @@ const logMessage = v.object({
 
 const messages = v.array(logMessage);
 
+/** A peer to which a member of etcd keeps failing to connect. */
+export type MissedPeer = Infer<typeof missedPeer>;
+const missedPeer = v.object({
+	id: text,
+	/** Hosts and ports: an error has the name in the peer URL, or its IP address. */
+	addresses: texts,
+	/** The attempts time out, or have no route. */
+	isSilent: flag,
+});
+
 /** How the writer of a text or file was installed. `etcd`: as a unit of systemd. */
 export type ShownDistribution = Infer<typeof shownDistribution>;
 export const shownDistribution = v.picklist(['kubeadm', 'k3s', 'rke2', 'talos', 'openshift', 'etcd']);
@@ -88,6 +98,8 @@ export const logShape = v.object({
 	initialCluster: v.exactOptional(text),
 	/** Hosts and ports at which others reach the member that wrote the log. */
 	addresses: v.exactOptional(texts),
+	/** At the end of the log. */
+	missedPeers: v.exactOptional(v.array(missedPeer)),
 	/** Milliseconds since 1970. */
 	first: v.exactOptional(moment),
 	last: v.exactOptional(moment),

@@ -68,11 +68,15 @@ export function describeState(status: ClusterStatus, cluster: ClusterStates): st
 
 /** What `describeState` would warn about, for a first line that must not say that the cluster works. */
 export function describeShortfalls(status: ClusterStatus, { state, kubernetes }: ClusterStates): string[] {
-	const isAtLimit = status === 'works' && state?.tolerates === 0 && state.healthy < state.members;
+	const isAtLimit = status === 'works' && hasLostSpareVotes(state);
 	return [
 		...(isAtLimit ? [t('One more failure loses quorum.')] : []),
 		...(status === 'works' || status === 'api-server-works' ? describeWorkloads(kubernetes) : []),
 	];
+}
+
+function hasLostSpareVotes(state: ClusterState | undefined): boolean {
+	return state?.tolerates === 0 && state.healthy < state.members;
 }
 
 function describeMembers({ healthy, members, notQueried, tolerates, writes, windowMs }: ClusterState): string[] {
@@ -144,10 +148,7 @@ export function describeStateWithCause(cause: ExplainedCause, status: ClusterSta
 	if (impact === 'api-server') {
 		return [t('etcd works, but the API server does not because {0}.', because)];
 	}
-	// A crash loop also fails requests, so its impact is worse than the lost vote.
-	const hasCrashed =
-		state.healthy < state.members && cause.findings.some(({ check }) => check === 'etcd/member-crash-loop');
-	const isAtLimit = (impact === 'redundancy' || hasCrashed) && state.tolerates === 0;
+	const isAtLimit = impact === 'redundancy' && state.tolerates === 0;
 	if (status === 'works') {
 		return [
 			isAtLimit
@@ -165,7 +166,7 @@ export function describeStateWithCause(cause: ExplainedCause, status: ClusterSta
 export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus, cluster: ClusterStates): string[] {
 	const { state, kubernetes } = cluster;
 	const { impact, layer } = cause;
-	const isAtLimit = state?.tolerates === 0 && state.healthy < state.members;
+	const isAtLimit = hasLostSpareVotes(state);
 	const ofEtcd = isAtLimit ? t('etcd works, but one more failure loses quorum.') : t('etcd works.');
 	switch (status) {
 		case 'works':

@@ -9,7 +9,6 @@ import { findDoubts } from '../../logs/log-doubts.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { describeOpenError, type OpenError } from '../../logs/open-error.ts';
 import type { ComponentSpec, Facts } from '../../model/facts.ts';
-import type { LogDigest } from '../../model/log-facts.ts';
 import { addEvidence } from '../../saved/evidence/add-evidence.ts';
 import { withFoundOwners } from '../../saved/evidence/find-owners.ts';
 import { findIncidents } from '../../saved/evidence/incidents.ts';
@@ -27,6 +26,7 @@ import type { ReadRun } from '../runs/replay.ts';
 import { withObjectLocations } from './locate-in-saved.ts';
 import { findCollectionTime } from './saved-time.ts';
 import { summarizeSaved } from './summarize-saved.ts';
+import { addLastingErrors, describeUnrelated } from './unrelated-logs.ts';
 
 export type SavedSource = Pick<OpenSaved, 'path' | 'saved' | 'layout' | 'recording'>;
 
@@ -67,6 +67,7 @@ export async function diagnoseSaved(
 	const collection = { path, tool: layout?.name, at: collectedAt, isStamped: saved.collectedAt !== undefined };
 	const report: Report = {
 		...withObjectLocations(await withOutputLocations(withLogLocations(run.report, facts), saved, signal), saved),
+		...addLastingErrors(run.report, unrelatedLogs),
 		notes: [
 			describeCollection(collection, run.report),
 			...describeAssumption(facts, run.report),
@@ -173,14 +174,6 @@ function describeRefuted(files: readonly string[]): string[] {
 					namesOf(files.map(nameOfLog)),
 				),
 			];
-}
-
-/** One note, because a program that works logs errors, too. */
-function describeUnrelated(logs: readonly LogDigest[]): string[] {
-	const open = logs.filter(log => findDoubts([log]).openError !== undefined);
-	const { openError } = findDoubts(open);
-	const files = namesOf(open.map(({ document }) => nameOfLog(document)));
-	return openError === undefined ? [] : [t('Nothing explains the errors in {0}. {1}', files, openError)];
 }
 
 function shorten(reasons: readonly string[]): readonly string[] {

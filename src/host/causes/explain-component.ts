@@ -2,8 +2,9 @@ import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { digestOwnLog, type LogExplanation, type LogReason } from '../../logs/explain.ts';
+import { nameFault } from '../../logs/fault-names.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
-import { explainUnreachablePeers } from '../../logs/unreachable-peers.ts';
+import { explainUnreachablePeers } from '../../logs/peers/unreachable-peers.ts';
 import type { Step } from '../../model/action.ts';
 import type { FileError, FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
@@ -85,6 +86,7 @@ function explainStart(
 	if (failure?.kind === 'file') {
 		return {
 			...explainFile(failure.error, failure.logged?.line, one, machine),
+			fault: failure.logged && nameFault(failure.logged)?.fault,
 			findings: errors.map(({ finding }) => finding),
 		};
 	}

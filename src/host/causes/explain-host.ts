@@ -68,7 +68,7 @@ export function explainHost(
 	ofRoots.flatMap(({ components }) => components).forEach(one => explained.add(one));
 	// A component has its own fault also while what it needs still starts.
 	const waiting = broken.filter(one => !explained.has(one) && !roots.includes(one));
-	const [own] = waiting
+	const ofWaiting = waiting
 		.flatMap(one => explainComponent(one, machine, lint, view(one).events) ?? [])
 		.filter(isOfOwnSetup);
 	const running = state.components
@@ -79,7 +79,7 @@ export function explainHost(
 			return explainRunning(one, machine, lint, isWaiting ? { events: [] } : view(one)) ?? [];
 		})
 		.filter(({ stillWorks }) => !stillWorks || broken.length + found.length === 0);
-	return [...found, ...ofRoots, ...(own ? [own] : []), ...running].map(reloadUnit).map(guardData);
+	return [...found, ...ofRoots, ...ofWaiting, ...running].map(reloadUnit).map(guardData);
 }
 
 /** With kubeadm, the kubelet of a control plane node reports to the API server that it runs. Saved output has no kubeconfig. */

@@ -34,7 +34,7 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 			: [readLog(one, machine, t('Fix what the error says.'))];
 	return {
 		...componentFails(),
-		title: nameFault(reason) ?? componentFails().title,
+		...nameFault(reason),
 		key: identifyReason(reason, one.component),
 		layer: reason.layer,
 		because: reason.because,

@@ -58,10 +58,7 @@ export function hostVariants(): Variant[] {
 }
 
 /** Why something on one host does not work. */
-export interface HostExplanation {
-	/** The ID and title of the cause. */
-	readonly id: string;
-	readonly title: string;
+export interface HostExplanation extends Variant {
 	/** JSON that is equal for the same fault on other hosts or of other components. Default: `because`. */
 	readonly key?: unknown;
 	readonly machine: Machine;

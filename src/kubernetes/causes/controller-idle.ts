@@ -65,6 +65,7 @@ export default cause({
 		const anchor = flagAnchor('kube-controller-manager', 'controllers');
 		const sign = explains.find(({ check }) => check === 'kubernetes/pods-not-created');
 		yield {
+			...(isUnbound && { variant: { fault: 'permission-denied' } }),
 			effect,
 			because: isUnbound
 				? t('the {0} controller has lost its permissions: the ClusterRoleBinding {1} does not exist', kind, role)

@@ -70,7 +70,8 @@ export default manualCause({
 			const { reasons } = log;
 			const failure = findStartFailure({ reasons, errors });
 			if (failure?.kind === 'file') {
-				yield explainByFile(stopped, failure.error, facts, findings);
+				const variant = { ...manifestRefused(), fault: failure.logged && nameFault(failure.logged)?.fault };
+				yield { ...explainByFile(stopped, failure.error, facts, findings), variant };
 			} else if (failure && member !== undefined) {
 				yield explainMember(stopped, member, failure.reason, facts, findings);
 			} else if (member === undefined) {
@@ -93,7 +94,6 @@ function explainByFile(
 	const { message, remedy, anchor, location } = error.finding;
 	const own = [error, ...errors.filter(({ refusedBy }) => refusedBy !== undefined)].map(({ finding }) => finding);
 	return {
-		variant: manifestRefused(),
 		breaks: [{ program: component, node }],
 		because:
 			error.refusedBy === 'peers'
@@ -118,7 +118,7 @@ function explainMember(
 ): Found {
 	const { component, node, pod } = stopped;
 	return {
-		variant: { ...etcdExits(), title: nameFault(reason) ?? etcdExits().title },
+		variant: { ...etcdExits(), ...nameFault(reason) },
 		breaks: [{ program: component, node }],
 		because: reason.because,
 		evidence: [t('Log of {0}: {1}', pod, wholeMessage(reason.line))],

@@ -8,6 +8,7 @@ import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { testSmallRequest, warnOfRecovery } from '../../etcd/steps/link-steps.ts';
 import { describeExpiry, describeFault, type Fault } from '../../etcd/steps/peer-certificate-steps.ts';
 import type { Failure } from '../../logs/failures/index.ts';
+import { isUnanswered } from '../../logs/peers/peer-errors.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import type { From } from '../../model/facts.ts';
 import { locateLine } from '../../model/finding.ts';
@@ -116,7 +117,7 @@ function explainConnection(peer: LostPeer): Reason {
 	const [first] = witnesses;
 	const names = namesOf(witnesses.map(({ memberName }) => memberName));
 	const describe = (peers: string): string => t('{0} cannot connect to the peer port of {1}', names, peers);
-	const isSilent = isAlways(peer, 'timeout', 'no-route');
+	const isSilent = reports.every(({ error }) => isUnanswered(error));
 	if (pod && first && runs && isSilent) {
 		const path = { from: stepMember(asMember(first)), to: stepMember(asMember(pod)), peerUrl: findPeerUrl(peer) };
 		return {

@@ -217,7 +217,7 @@ function propose(
 		one => isAboutLease(one, idle) || isRequest(one) || affected.some(each => followsFrom(one, each, facts)),
 	);
 	return {
-		variant: { id, title },
+		variant: { id, title, fault: explanation.fault },
 		because,
 		location,
 		...describeFault([explanation], all, facts),

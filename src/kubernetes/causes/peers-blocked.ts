@@ -63,6 +63,9 @@ export default manualCause({
 		const isLost = stateOf(facts)?.reads === 'fail' || ofEtcd.some(({ check }) => check === 'etcd/quorum-lost');
 		const isBlocked = isOfNetwork(kind) && kind !== 'only-small';
 		yield {
+			...(['untrusted', 'wrong-name', 'certificate-refused'].includes(kind) && {
+				variant: { fault: 'certificate-unusable' },
+			}),
 			because: isBlocked ? t('etcd cannot connect to its peers: {0}', describeFaults(main)) : describeFaults(main),
 			evidence: [
 				...describeGroups(facts),

@@ -47,7 +47,7 @@ export function proposeForPods(
 			const describe = (): Described => describeFailures(alike, idle, installationOf(facts));
 			const isUnready = component === 'kube-apiserver' && idle.includes(component);
 			return {
-				variant: { ...variant, title: nameFault(reason) ?? variant.title },
+				variant: { ...variant, ...nameFault(reason) },
 				breaks: [{ program: component, node: failure.node }],
 				because: reason.because,
 				...describe(),

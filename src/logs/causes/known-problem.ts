@@ -5,15 +5,15 @@ import { manual, type ManualStep } from '../../model/action.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
 import { currentGroups, reasonsOf } from '../log-reasons.ts';
-import { findWriter } from '../log-writer.ts';
 import { isNoise } from '../noise.ts';
-import { matchMessage, nameOf, ownLayerOf } from '../reason.ts';
+import { nameWriter } from '../peers/member-names.ts';
+import { matchMessage, ownLayerOf } from '../reason.ts';
 import { hasStopped } from '../recovery.ts';
 import { ruleNamed } from '../rules/lookup.ts';
 import type { Topic } from '../rules/topic.ts';
 import { findTopic, topics } from '../rules/topics.ts';
 import { persistentCount } from '../time/course.ts';
-import { findingsAbout, findingsIn } from './log-findings.ts';
+import { findingsAbout, findingsIn, lacksQuorum } from './log-findings.ts';
 import { stepsWithDoubt, type Remedy } from '../../procedures/remedy.ts';
 import { discardsData } from '../../procedures/intent.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
@@ -34,12 +34,16 @@ export default manualCause({
 	needs: ['logs'],
 	explains: topics.map(({ id }) => id),
 	isFallback: true,
-	uses: ['etcdAccess', 'hosts', 'disks'],
+	uses: ['etcdAccess', 'hosts', 'disks', 'statuses', 'memberLists'],
 	*find(facts, findings) {
 		const { logs } = facts;
-		const hasReason = logs.some(log => reasonsOf(log).length > 0);
+		const reasons = logs.flatMap(reasonsOf);
 		const proposedTopics = new Map<Proposed, Topic>();
 		for (const log of logs.filter(each => reasonsOf(each).length === 0)) {
+			// That a client gets no response is no reason why a member lacks quorum.
+			const hasReason = reasons.some(
+				({ reason }) => !(reason.isSymptom && reason.target === 'etcd' && lacksQuorum(log)),
+			);
 			const current = currentGroups(log);
 			const ends = current.filter(({ isFatal }) => isFatal);
 			const [worst] = (ends.length > 0 ? ends : current)
@@ -51,12 +55,13 @@ export default manualCause({
 				const steps = stepsWithDoubt(worst.remedy, installationOf(facts));
 				const proposed: Proposed<ManualStep> = {
 					variant: { id: 'log/known-problem', title: finding.title },
-					because: t(worst.because, nameOf(findWriter(log))),
+					because: t(worst.because, nameWriter(log, facts)),
 					evidence: [finding.message],
 					action: steps.some(discardsData) ? steps : [manual(finding.remedy)],
 					impact: finding.severity === 'error' || topic.isUrgent ? 'redundancy' : 'load',
 					layer: topic.isOfAnyProgram ? ownLayerOf(log.program) : 'etcd',
 					explains: findingsIn(log, findings).filter(({ check }) => check === topic.id),
+					breaks: lacksQuorum(log) ? [{ program: 'etcd' }] : [],
 					followsFrom: other => proposedTopics.get(other.proposed) === topic,
 				};
 				proposedTopics.set(proposed, topic);

@@ -3,6 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { findingsFrom } from '../../engine/check.ts';
+import { listLinksOf } from '../../engine/component.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
@@ -16,11 +17,12 @@ import { nameOfLog } from '../log-name.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
 import { withoutLoggerFields } from '../logged-errors.ts';
+import { nameWriter } from '../peers/member-names.ts';
 import { matchMessage, type LogReason } from '../reason.ts';
 import { isRetried } from '../rules/rule.ts';
 import { findingsAbout, findingsIn, isAboutPeers, joinLogs, lacksQuorum, symptoms } from './log-findings.ts';
 import { missServer } from './missed-server.ts';
-import { withEffectsOfExit } from './stopped-members.ts';
+import { hasStopped, withEffectsOfExit } from './stopped-members.ts';
 
 interface ReasonInLog extends FoundReason {
 	readonly log: LogDigest;
@@ -44,7 +46,7 @@ export default manualCause({
 	title: 'Log shows what failed',
 	needs: ['logs'],
 	explains: [...logChecks.map(({ id }) => id), 'kubernetes/pod-not-healthy', 'etcd/member-unreachable'],
-	uses: ['etcdAccess', 'hosts', 'disks', 'statuses', 'nodes'],
+	uses: ['etcdAccess', 'hosts', 'disks', 'statuses', 'memberLists', 'nodes'],
 	acceptsPartial: true,
 	*find(facts, findings) {
 		const { logs } = facts;
@@ -57,10 +59,11 @@ export default manualCause({
 		const reasons = new Map<Proposed['variant'], ReasonInLog>();
 		// Of equal candidates, the engine keeps the first.
 		for (const each of [...exact, ...vague]) {
-			const { because, line, steps, layer, isSymptom = false } = each.reason;
+			const { line, steps, layer, isSymptom = false } = each.reason;
+			const because = describeAs(nameWriter(each.log, facts), each);
 			const source = logs.length > 1 ? `${nameOfLog(each.log.document)}: ` : '';
 			const proposed: Proposed<ManualStep> = {
-				variant: { id: 'log/member-exits', title: nameFault(each.reason) ?? t('Log shows what failed') },
+				variant: { ...nameFault(each.reason) },
 				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [
 					`${source}${wholeMessage(withoutLoggerFields(line), each.log.program === undefined ? maxForeignLength : undefined)}`,
@@ -70,8 +73,13 @@ export default manualCause({
 				impact: isOfStranger(each, all) ? 'load' : 'redundancy',
 				...(isOfStranger(each, all) && { urgentIf: t('clients fail') }),
 				// A client depends on every server.
-				layer: isOfClientSetup(each) && !all.every(isOfKubectl) ? 'workloads' : layer,
+				layer:
+					(isOfClientSetup(each) && !all.every(isOfKubectl)) ||
+					(each.log.program === 'etcdctl' && logs.some(hasStopped))
+						? 'workloads'
+						: layer,
 				...missServer(each, facts),
+				...relateRejection(each),
 				isSymptom,
 				explains: [...findExplained(each, findings), ...findings.filter(finding => isRowOf(each.log, finding))],
 				followsFrom: candidate => {
@@ -119,9 +127,22 @@ function joinMembers(proposed: Proposed<ManualStep>, { log, reason, isUncertain 
 	if (log.program !== 'etcd' || reason.needsReplacement) {
 		return proposed;
 	}
-	const ofAll = matchMessage(reason.line, { program: 'etcd', name: 'etcd' })?.reason;
-	const { because } = ofAll?.id === reason.id && !isUncertain ? ofAll : proposed;
+	const because = isUncertain ? proposed.because : describeAs('etcd', { log, reason });
 	return { ...proposed, sameFault: joinLogs(reason.key, log, { ...proposed, because }) };
+}
+
+/** The sentence of a reason, with another name for a member of etcd. */
+function describeAs(name: string, { log, reason }: Pick<ReasonInLog, 'log' | 'reason'>): string {
+	const { program, tail } = log;
+	const named =
+		program === 'etcd'
+			? matchMessage(
+					reason.line,
+					{ program, name },
+					tail?.map(({ text }) => text),
+				)?.reason
+			: undefined;
+	return named?.id === reason.id ? named.because : reason.because;
 }
 
 /** The server or file that several programs can fail on. Each has its own permissions. */
@@ -195,6 +216,18 @@ function findExplained({ log, reason, rule, messages, isFatal }: ReasonInLog, fi
 function isRowOf({ pod }: LogDigest, { subject, pods = [] }: Finding): boolean {
 	const namespace = subject.kind === 'object' ? subject.namespace : undefined;
 	return pods.some(name => pod === (namespace === undefined ? name : `${namespace}/${name}`));
+}
+
+/** A member learns only that its certificate was rejected. The one that rejects it logs why, and loses its peers by that. */
+function relateRejection({ reason, log: { memberId } }: ReasonInLog): Pick<Proposed, 'breaks' | 'misses'> {
+	const handshakes = { program: 'etcd-peer-tls' };
+	if (reason.id === 'etcd-peer-certificate-rejected') {
+		return { misses: [handshakes] };
+	}
+	const isRejecting = /^rejected connection on peer endpoint: .*(?:x509|does not match|authentication failed)/.test(
+		reason.line,
+	);
+	return isRejecting ? { breaks: [handshakes, ...listLinksOf(memberId === undefined ? [] : [{ id: memberId }])] } : {};
 }
 
 function isSame(a: ReasonInLog, b: ReasonInLog): boolean {

@@ -1,7 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
+import { listLinksOf } from '../../engine/component.ts';
+import { stateOf } from '../../etcd/analysis/state.ts';
 import { manual } from '../../model/action.ts';
 import { currentGroups } from '../log-reasons.ts';
+import { nameWriter } from '../peers/member-names.ts';
 import { ruleNamed } from '../rules/lookup.ts';
 import { findingsIn, joinLogs, symptoms } from './log-findings.ts';
 import { hasStopped } from './stopped-members.ts';
@@ -13,13 +16,16 @@ export default manualCause({
 	needs: ['logs'],
 	explains: [...symptoms, 'log/tls-refused', 'log/other-errors'],
 	isFallback: true,
-	*find({ logs }, findings) {
+	uses: ['statuses', 'memberLists', 'linearizableReads'],
+	*find(facts, findings) {
+		const { logs } = facts;
 		for (const log of logs) {
 			const own = findingsIn(log, findings);
 			const [lost, leaderless] = ['log/peer-lost', 'log/no-leader'].map(id => own.find(({ check }) => check === id));
 			const isCurrent = currentGroups(log).some(({ line }) => ruleNamed(line)?.topic === 'no-leader');
 			if (lost && leaderless && isCurrent) {
-				const because = t('this member has lost its peers and has no leader');
+				const because = t('{0} has lost its peers and has no leader', nameWriter(log, facts));
+				const ownLinks = listLinksOf(log.memberId === undefined ? [] : [{ id: log.memberId }]);
 				yield {
 					because,
 					evidence: [leaderless.message],
@@ -30,9 +36,9 @@ export default manualCause({
 							),
 						),
 					],
-					impact: 'outage',
+					impact: stateOf(facts)?.reads === 'work' ? 'redundancy' : 'outage',
 					breaks: [{ program: 'etcd' }],
-					misses: logs.some(hasStopped) ? [{ program: 'etcd' }] : [],
+					misses: logs.some(hasStopped) ? [{ program: 'etcd' }] : ownLinks,
 					sameFault: joinLogs('alone', log, { because, evidence: [leaderless.message] }),
 					span: { until: log.last },
 					explains: own,

@@ -6,7 +6,8 @@ import { manual, type ManualStep } from '../../model/action.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
 import { currentGroups, textsOf } from '../log-reasons.ts';
 import { findWriter } from '../log-writer.ts';
-import { nameOf, ownLayerOf } from '../reason.ts';
+import { nameWriter } from '../peers/member-names.ts';
+import { ownLayerOf } from '../reason.ts';
 import { askForWholeLines, isCutLine } from '../records/cut-lines.ts';
 import { findingsIn, joinLogs } from './log-findings.ts';
 import { withEffectsOfExit } from './stopped-members.ts';
@@ -30,7 +31,7 @@ export default manualCause({
 	title: 'Component exits with an error',
 	needs: ['logs'],
 	explains: ['log/start-refused', 'log/other-errors', 'etcd/member-unreachable'],
-	uses: ['statuses'],
+	uses: ['statuses', 'memberLists'],
 	isFallback: true,
 	*find(facts, findings) {
 		for (const log of facts.logs) {
@@ -46,7 +47,7 @@ export default manualCause({
 				const proposed: Proposed<ManualStep> = {
 					because: t(
 						'{0} stopped: {1}',
-						writer.program === undefined ? (writer.name ?? t('the process')) : nameOf(writer),
+						writer.program === undefined ? (writer.name ?? t('the process')) : nameWriter(log, facts),
 						wholeMessage(withoutWrappers(text)).replace(/\.$/, ''),
 					),
 					evidence: [text],

@@ -8,7 +8,7 @@ import type { Finding } from '../../model/finding.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { failedReplies } from '../../model/reply.ts';
 import { currentGroups, reasonsOf } from '../log-reasons.ts';
-import { findUnreachablePeers } from '../unreachable-peers.ts';
+import { findUnreachablePeers } from '../peers/unreachable-peers.ts';
 import { lacksQuorum } from './log-findings.ts';
 
 /** Whether this is the log of a member whose last run ended with an error. */
@@ -39,22 +39,11 @@ function findStoppedAt(address: string, logs: readonly LogDigest[]): LogDigest[]
 
 /** The addresses of all peers that this member misses. Empty if one of them may run: only a closed port follows from an exit. */
 export function findStoppedPeers(log: LogDigest, logs: readonly LogDigest[]): string[] {
-	const peers = findUnreachablePeers(log);
+	const peers = findUnreachablePeers(log, { logs });
 	const areStopped = peers.every(
 		({ address, why }) => why === 'connection refused' && findStoppedAt(address, logs).length > 0,
 	);
 	return areStopped ? peers.map(({ address }) => address) : [];
-}
-
-/** Whether the member at this address has started while `witness` logged, and both have quorum. Its port was closed until then. */
-export function hasReturned(address: string, witness: LogDigest, logs: readonly LogDigest[]): boolean {
-	const { first = Infinity } = witness;
-	const hasStarted = ({ tail = [] }: LogDigest): boolean =>
-		tail.some(({ phase, time = 0 }) => phase === 'ready' && time > first);
-	return (
-		!lacksQuorum(witness) &&
-		logs.some(log => log.addresses?.includes(address) && log.isRunning && hasStarted(log) && !lacksQuorum(log))
-	);
 }
 
 /** Adds to the cause of a member's exit what etcdctl and the other members have seen of it. */

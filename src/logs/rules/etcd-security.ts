@@ -107,8 +107,11 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					counts: 'if-lasting',
 					because: '{0} rejects a certificate that is from another CA',
 					remedy: withKubeadm(
-						'Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.',
-						composed('Give the client in the log line a certificate from the CA of etcd.', etcdCredentials),
+						'If the other members accept this client, correct the CA file of this member. Otherwise, give the client a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.',
+						composed(
+							'If the other members accept this client, correct the CA file of this member. Otherwise, give the client a certificate from the CA of etcd.',
+							etcdCredentials,
+						),
 					),
 				},
 				{

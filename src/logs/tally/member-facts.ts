@@ -1,10 +1,12 @@
 import { isLoopback } from '../../base/hosts.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import type { LogLine } from '../log-line.ts';
+import { findMissedPeers, isAboutLink } from '../peers/peer-errors.ts';
 import { textField } from './line-values.ts';
 
 const maxCompactions = 500;
 const maxAddresses = 20;
+const maxLinkLines = 100;
 
 /** The messages with the settings of a member. One that refuses them logs only the first two. */
 const withSettings =
@@ -18,6 +20,7 @@ export class MemberFacts {
 	#defragmented: LogDigest['defragmented'];
 	readonly #addresses = new Set<string>();
 	readonly #compactions = new Map<number, string>();
+	readonly #linkLines: LogLine[] = [];
 
 	add(line: LogLine): void {
 		this.#memberId ??= textField(line, 'local-member-id');
@@ -28,6 +31,8 @@ export class MemberFacts {
 			this.#addCompaction(line);
 		} else if (withSettings.test(line.msg)) {
 			this.#addAddresses(line);
+		} else if (isAboutLink(line.msg) && this.#linkLines.push(line) > maxLinkLines) {
+			this.#linkLines.shift();
 		}
 	}
 
@@ -62,8 +67,13 @@ export class MemberFacts {
 		}
 	}
 
-	finish(): Pick<LogDigest, 'memberId' | 'initialCluster' | 'addresses' | 'defragmented' | 'compactions'> {
+	/** `end` is the time of the last line. */
+	finish(
+		end: number,
+	): Pick<LogDigest, 'memberId' | 'initialCluster' | 'addresses' | 'missedPeers' | 'defragmented' | 'compactions'> {
+		const missedPeers = findMissedPeers(this.#linkLines, end);
 		return {
+			...(missedPeers.length > 0 && { missedPeers }),
 			...(this.#memberId !== undefined && { memberId: this.#memberId }),
 			...(this.#initialCluster !== undefined && { initialCluster: this.#initialCluster }),
 			...(this.#addresses.size > 0 && { addresses: [...this.#addresses] }),

@@ -9,6 +9,8 @@ import { anchorShape, locationShape } from './place-shape.ts';
 export type FoundCause = Infer<typeof causeShape>;
 export const causeShape = v.object({
 	cause: text,
+	/** What is wrong, whichever source shows it. Missing if `identifyFault` gets it from `cause`. */
+	fault: v.exactOptional(text),
 	title: text,
 	/** Completes the sentence "Writes fail because …": no capital letter, no full stop. */
 	because: text,
@@ -27,6 +29,8 @@ export const causeShape = v.object({
 	after: v.exactOptional(texts),
 	/** What fails, as the start of the first sentence: "The API server on cp3 is down", "15 Deployments cannot start". */
 	effect: v.exactOptional(text),
+	/** It cannot wait, although its impact could. */
+	isUrgent: v.exactOptional(flag),
 	/** Completes "act now if …", for a fault that matters only to clients that Quorum cannot see. */
 	urgentIf: v.exactOptional(text),
 	/** The setting in a file that controls it. */

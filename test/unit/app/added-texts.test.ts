@@ -64,6 +64,22 @@ describe('The log of another program, with an error that no rule knows,', () => 
 	const ledger = [1, 2, 3, 4, 5].map(
 		minute => `E0305 10:0${minute}:01.000000       1 ledger.go:10] failed to balance the ledger: password=hunter2-x9`,
 	);
+
+	it('is an anomaly beside a node that is ready, unless it is logged only once', async () => {
+		const nodes = [
+			'$ kubectl get nodes',
+			'NAME   STATUS   ROLES    AGE   VERSION',
+			'cp-1   Ready    <none>   9d    v1.34.1',
+		];
+		const { code, report } = await inspectTexts({ 'nodes.txt': nodes, 'ledger.log': ledger });
+		assert.equal(code, 0);
+		assert.match(report.summary, /Errors go on/);
+		assert.match(report.anomalies.items[0].text, /ledger\.log:5 .*failed to balance/);
+		const once = await inspectTexts({ 'nodes.txt': nodes, 'ledger.log': ledger.slice(-1) });
+		assert.equal(once.report.anomalies, undefined);
+		assert.match(once.report.notes.join(), /failed to balance/);
+	});
+
 	for (const { name, file, lines } of caseTexts) {
 		it(`is in the report, and removes no cause: ${name}`, async () => {
 			const own = { [basename(file)]: lines };

@@ -1,7 +1,7 @@
 import { memoizeByFields } from '../../../base/memoize.ts';
 import type { Member } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
-import { readHostTests } from './host-tests.ts';
+import { readHostTests, type HostTest } from './host-tests.ts';
 import { judgeLink, type Judgment } from './judge-link.ts';
 import { isHeard, linkFacts, readActive, readMemberViews, type LinkFacts, type MemberView } from './member-view.ts';
 import { countSilentStreams, readProbes } from './streams.ts';
@@ -25,23 +25,25 @@ export interface Link extends Judgment {
 export interface Links {
 	/** The members of the list that have ever started. */
 	readonly members: readonly Member[];
-	/** Those that respond to clients or at their peer port, or that a peer hears. */
+	/** Those that respond to clients or at their peer port, that a peer hears, or that log attempts to connect. */
 	readonly running: readonly Member[];
 	/** One for each direction between two members that run. */
 	readonly links: readonly Link[];
 }
 
 /** The one judgment of who hears whom. */
-export const findLinks = memoizeByFields([...linkFacts, 'hosts', 'pods'], (facts: LinkFacts): Links => {
+export const findLinks = memoizeByFields([...linkFacts, 'hosts', 'pods', 'logs'], (facts: LinkFacts): Links => {
 	const views = readMemberViews(facts);
 	const running = views.filter(view => isRunning(view, views));
 	const testFromHost = readHostTests(facts.hosts ?? []);
+	const test = (from: MemberView, to: MemberView): ReturnType<HostTest> =>
+		testFromHost(from.member, to.member) ?? readLoggedAttempts(from, to);
 	const losing = answersOf(facts.peerConnections ?? []).filter(({ answer }) => answer.losesLargeRequests);
 	const describe = (from: MemberView, to: MemberView): Link => {
-		const tested = testFromHost(from.member, to.member);
+		const tested = test(from, to);
 		const judged = judgeLink(from, to, views);
 		// The receiver opens the stream. One that is open can outlive a new firewall rule, so the counters decide first.
-		const isBlocked = judged.state === 'unknown' && testFromHost(to.member, from.member) === 'fails';
+		const isBlocked = judged.state === 'unknown' && test(to, from) === 'fails';
 		return {
 			from: from.member.id,
 			to: to.member.id,
@@ -73,8 +75,16 @@ export function isBetween({ from, to }: Link, a: string, b: string): boolean {
 	return (from === a && to === b) || (from === b && to === a);
 }
 
-function isRunning({ member, status, page, isPeerPortUp, hasChangedLife }: MemberView, all: readonly MemberView[]) {
-	return status !== undefined || (!hasChangedLife && (page !== undefined || isPeerPortUp || isHeard(member.id, all)));
+/** That both members have a leader weighs more than a log. */
+function readLoggedAttempts(from: MemberView, to: MemberView): 'fails' | undefined {
+	const haveLeader = [from, to].every(({ role }) => role === 'leader' || role === 'follower');
+	return !haveLeader && from.silentInLog.includes(to.member.id) ? 'fails' : undefined;
+}
+
+function isRunning(view: MemberView, all: readonly MemberView[]): boolean {
+	const { member, status, page, isPeerPortUp, hasChangedLife, silentInLog } = view;
+	const showsLife = page !== undefined || isPeerPortUp || silentInLog.length > 0 || isHeard(member.id, all);
+	return status !== undefined || (!hasChangedLife && showsLife);
 }
 
 /** Two followers that both miss heartbeats miss those of each other, if no other peer can be the reason. */

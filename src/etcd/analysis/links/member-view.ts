@@ -21,7 +21,7 @@ import { isRaftStalled } from '../stall.ts';
 /** The facts that links are read from, for `uses`. Each is optional. */
 export const linkFacts = [...historyFacts, 'peerConnections', 'pauses'] as const;
 
-export type LinkFacts = Partial<Pick<Facts, (typeof linkFacts)[number] | 'hosts' | 'pods'>>;
+export type LinkFacts = Partial<Pick<Facts, (typeof linkFacts)[number] | 'hosts' | 'pods' | 'logs'>>;
 
 /** What one member reports about itself and its peers. Counters are their increases in the window, by peer ID. */
 export interface MemberView {
@@ -38,6 +38,8 @@ export interface MemberView {
 	/** Its process pauses or waits for its disk, so it can be silent over a sound connection. */
 	readonly isStalled: boolean;
 	readonly isPeerPortUp: boolean;
+	/** The IDs of the peers from which its connections get no response, by its log. */
+	readonly silentInLog: readonly string[];
 	/** False if its metrics lack the bytes of peers, as a filtered page can. */
 	readonly countsBytes: boolean;
 	/** Raft messages. The heartbeats of all connections count under the ID 0. */
@@ -89,6 +91,7 @@ function readView(member: Member, history: MemberHistory | undefined, facts: Lin
 		isNew,
 		isStalled: page !== undefined && (isRaftStalled(page) || hasPaused(page, facts)),
 		isPeerPortUp: answersOf(peerConnections).some(peer => isOwn(peer) && peer.answer.clusterId === clusterId),
+		silentInLog: listSilentInLog(member, facts),
 		countsBytes:
 			page !== undefined && newestOf(page).some(({ name }) => /^etcd_network_peer_\w+_bytes_total$/.test(name)),
 		receivedBytes: count('etcd_network_peer_received_bytes_total', 'From'),
@@ -97,6 +100,16 @@ function readView(member: Member, history: MemberHistory | undefined, facts: Lin
 		disconnects: count('etcd_network_disconnected_peers_total', 'Remote'),
 		probeResults: count('etcd_network_peer_round_trip_time_seconds_count', 'To'),
 	};
+}
+
+/** A log that ends this long before another one does not show the present. Quorum default. */
+const recentLogMs = 120_000;
+
+function listSilentInLog({ id }: Member, { logs = [] }: LinkFacts): string[] {
+	const now = logs.reduce((newest, { last = 0 }) => Math.max(newest, last), 0);
+	return logs
+		.filter(({ memberId, ending, last = 0 }) => memberId === id && ending === undefined && now - last < recentLogMs)
+		.flatMap(({ missedPeers = [] }) => missedPeers.filter(({ isSilent }) => isSilent).map(peer => peer.id));
 }
 
 function decideRole(status: Status | undefined, watch: Watch | undefined): MemberView['role'] {

@@ -46,7 +46,8 @@ export default manualCause({
 			],
 			action: [manual(text, { members: replies.map(stepMember), replaceFiles, warning })],
 			// The member is lost with its next restart, or when its open connections end.
-			impact: 'workloads',
+			isUrgent: true,
+			impact: clients.length === statuses.length ? 'workloads' : 'redundancy',
 			anchor: etcdFlagAnchor(flags, first),
 			reliesOn: { oneLife: replies },
 			explains: findingsAbout(findings, ports),

@@ -56,7 +56,8 @@ export default manualCause({
 				manual(fix, { members: members.map(stepMember), effect: 'restores' }),
 			],
 			// The requests of its clients fail at each end, also while the others have a quorum.
-			impact: isLost ? 'outage' : 'workloads',
+			isUrgent: !isSecondary,
+			impact: isLost ? 'outage' : 'redundancy',
 			anchor: etcdFlagAnchor(['data-dir'], first.member),
 			explains: exceptOthersDown(followingFrom(findings, members, { statuses: [], ...facts }), members),
 			...(isSecondary && { impact: 'redundancy', explains: signs }),

@@ -6,7 +6,7 @@ import { findHistory, type HistoryFacts } from '../../analysis/history/member-hi
 import { findUnheard, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { allNamesOf, namesOf } from '../../../base/name-list.ts';
-import { isDown, isPortClosed, unqueriedDown, votersOf } from '../../analysis/quorum.ts';
+import { isCutOffFromMajority, isDown, isPortClosed, unqueriedDown, votersOf } from '../../analysis/quorum.ts';
 import {
 	describeAllDown,
 	describeSomeDown,
@@ -74,6 +74,9 @@ export default cause({
 		const startable = down.filter(each => !isPortClosed(each) || !isAtServerWithoutData(each.endpoint, facts.hosts));
 		const mayRun = isUnresolved(down) && !isAbsent;
 		const dropOuts = down.flatMap(each => describeDropOuts(each, facts));
+		const ifGone = isLost
+			? [recoverIfGone(facts.statuses.map(({ endpoint }) => endpoint))]
+			: adviseIfGone(isAbsent ? down : [], facts);
 		yield {
 			variant: { id: 'etcd/member-down', title: titleDown(down) },
 			because: withUnresolved(
@@ -98,9 +101,7 @@ export default cause({
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
 				...(mayRun && !isLost ? [] : actionOf(startable, isLost, usesPeerTls(facts), dropOuts.length > 0)),
-				...(isLost
-					? [recoverIfGone(facts.statuses.map(({ endpoint }) => endpoint))]
-					: adviseIfGone(isAbsent ? down : [], facts)),
+				...(isCutOffFromMajority(silent, votersOf(facts), facts.hosts) ? [] : ifGone),
 			],
 			reliesOn: { silent: down },
 			breaks: down.flatMap(each => listEtcdAt(listAddresses(each, facts))),

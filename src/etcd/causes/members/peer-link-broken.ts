@@ -1,3 +1,4 @@
+import { listLinksOf } from '../../../engine/component.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findBrokenPairs, findLosingLarge, listEnds, type BrokenPair } from '../../analysis/links/broken-pairs.ts';
 import { describeNotRunning } from '../../analysis/links/describe-absence.ts';
@@ -83,6 +84,7 @@ export default manualCause({
 			impact: isLost ? (hasEnough ? 'outage' : 'redundancy') : decideImpact(pairs, links, explains, facts),
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], { memberName: apart[0]?.name ?? '' }),
 			explains,
+			breaks: listLinksOf(ends),
 			isFallback: !isProved,
 			reliesOn: { oneLife: apart.map(listedAs), ...(isFailing && { enoughCpu: apart.map(listedAs) }) },
 			// Any cause that says why these members are not connected is more specific.

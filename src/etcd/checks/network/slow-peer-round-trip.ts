@@ -53,7 +53,10 @@ export default check({
 				const span = sinceStartWords(newestOf(reply), facts.now);
 				const problems = [...judge(way, span, warnMs, heartbeatMs)];
 				const isAboveFile = problems.length === 0 && [...judge(way, span, limitMs, heartbeatMs)].length > 0;
-				const ofPast = isFastNow(way, facts.linearizableReads ?? [], limitMs) && ({ severity: 'info' } as const);
+				const ofPast =
+					problems.length > 0 &&
+					isFastNow(way, facts.linearizableReads ?? [], limitMs) &&
+					({ severity: 'info' } as const);
 				yield* isAboveFile ? [aboveFile(way, limitMs)] : problems.map(problem => ({ ...problem, ...ofPast }));
 			}
 			yield* tooFew(latencies.filter(way => !isJudged(way, limitMs)));

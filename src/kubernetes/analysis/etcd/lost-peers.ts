@@ -1,12 +1,13 @@
 import { hostOf } from '../../../base/hosts.ts';
 import { memoizeByFields } from '../../../base/memoize.ts';
 import { digestOwnLog } from '../../../logs/explain.ts';
+import { parseLogLine } from '../../../logs/log-line.ts';
 import { recurringAttempts } from '../../../logs/time/course.ts';
 import { findSeries, retryMs } from '../../../logs/time/recurrence.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { PodLog } from '../../../model/kubernetes.ts';
 import { isAt, listMemberPods, type MemberPod } from './member-pods.ts';
-import { readPeerLog, type PeerError, type PeerLog } from './peer-errors.ts';
+import { lastsUntil, readPeerLog, type PeerError, type PeerLog } from '../../../logs/peers/peer-errors.ts';
 
 /** A member that has a pod, with the end of its log. */
 export interface Witness extends PeerLog {
@@ -114,7 +115,7 @@ function findWitnesses(pods: readonly MemberPod[], { podLogs = [] }: PeerFacts):
 		const log = podLogs.find(
 			each => each.pod === pod.name && each.namespace === pod.namespace && each.container === 'etcd' && !each.previous,
 		);
-		return log ? [{ pod, log, ...readPeerLog(log.lines) }] : [];
+		return log ? [{ pod, log, ...readPeerLog(log.lines.map(line => parseLogLine(line, true))) }] : [];
 	});
 }
 
@@ -124,8 +125,8 @@ function hasAddresses(pods: readonly MemberPod[]): boolean {
 
 /** The logs are read one after the other, so each is judged at its own end. */
 function goesOn(ofOneLog: readonly Report[], newest: number): boolean {
-	const series = findSeries(ofOneLog.map(({ error }) => error.time));
-	return series !== undefined && (ofOneLog[0]?.witness.last ?? 0) < series.endsAt && newest - series.last < retryMs;
+	const errors = ofOneLog.map(({ error }) => error);
+	return lastsUntil(errors, ofOneLog[0]?.witness.last ?? 0) && errors.some(({ time }) => newest - time < retryMs);
 }
 
 function isAsked({ pod, host, name }: LostPeer, { statuses = [] }: PeerFacts): boolean {

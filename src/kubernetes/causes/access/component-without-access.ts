@@ -3,6 +3,7 @@ import { namesOf } from '../../../base/name-list.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import { describeDenial, restoreRole } from '../../../logs/denial.ts';
+import { nameFault } from '../../../logs/fault-names.ts';
 import { withoutFields } from '../../../logs/logged-errors.ts';
 import { kubectl, manual, type ManualStep } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
@@ -35,7 +36,9 @@ export default manualCause({
 			const { error, denial } = first;
 			// CoreDNS reaches the API server through a Service.
 			const needsProxy = program === 'coredns' && !denial;
+			const fault = denial ? 'permission-denied' : error.reason && nameFault(error.reason)?.fault;
 			yield {
+				variant: { fault },
 				effect: describeEffect(first, namesOf(alike.map(({ log }) => log.node))),
 				because: denial
 					? describeDenial(denial)

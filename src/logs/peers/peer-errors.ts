@@ -1,7 +1,9 @@
-import { canonicalHost, hostOf } from '../../../base/hosts.ts';
-import { parseErrorChain } from '../../../logs/error-chain.ts';
-import type { Failure } from '../../../logs/failures/index.ts';
-import { parseLogLine } from '../../../logs/log-line.ts';
+import { canonicalHost, hostOf } from '../../base/hosts.ts';
+import type { MissedPeer } from '../../model/log-facts.ts';
+import { parseErrorChain } from '../error-chain.ts';
+import type { Failure } from '../failures/index.ts';
+import type { LogLine } from '../log-line.ts';
+import { findSeries } from '../time/recurrence.ts';
 
 /** A line in which a member of etcd reports that a connection to or from a peer has failed. */
 export interface PeerError {
@@ -39,9 +41,35 @@ const proberLagMs = 10_000;
 /** Errors in the certificate that the peer has shown. */
 const certificateFailures: readonly Failure[] = ['expired', 'not-yet-valid', 'unknown-authority', 'wrong-name'];
 
-/** The digest of a log cannot do this: it joins lines that differ only in numbers, as the addresses of peers do. */
-export function readPeerLog(lines: readonly string[]): PeerLog {
-	const parsed = lines.map(line => parseLogLine(line, true));
+/** Whether a message says how the connection to a peer does. */
+export function isAboutLink(message: string): boolean {
+	return outgoing.test(message) || change.test(message);
+}
+
+/** Whether errors about one peer go on until `end`, the time of the last line of their log. */
+export function lastsUntil(errors: readonly PeerError[], end: number): boolean {
+	return end < (findSeries(errors.map(({ time }) => time))?.endsAt ?? 0);
+}
+
+/** Nothing comes back from the host of the peer, so the fault is not only a closed port. */
+export function isUnanswered({ failure }: PeerError): boolean {
+	return failure === 'timeout' || failure === 'no-route';
+}
+
+/** The peers that a member still misses at `end`. */
+export function findMissedPeers(lines: readonly LogLine[], end: number): MissedPeer[] {
+	return [...Map.groupBy(readPeerLog(lines).errors, ({ peerId }) => peerId)].flatMap(([id, errors]) => {
+		const last = errors.findLast(({ failure }) => failure !== undefined);
+		if (id === undefined || !last || last.isOutdated || !lastsUntil(errors, end)) {
+			return [];
+		}
+		const addresses = [...new Set(errors.flatMap(({ address }) => address ?? []))];
+		return [{ id, addresses, isSilent: isUnanswered(last) }];
+	});
+}
+
+/** The groups of a log cannot show this: they join lines that differ only in numbers, as the addresses of peers do. */
+export function readPeerLog(parsed: readonly (LogLine | undefined)[]): PeerLog {
 	const changedAt = parsed.findLast(line => change.test(line?.msg ?? ''))?.time ?? 0;
 	const found = parsed.flatMap((line, index) => {
 		const { msg = '', time, fields = {} } = line ?? {};

@@ -1,0 +1,46 @@
+import { t } from '../../base/localize.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
+import { answersOf } from '../../model/reply.ts';
+import { nameOfLog } from '../log-name.ts';
+import { findWriter } from '../log-writer.ts';
+import { nameOf } from '../reason.ts';
+
+export type NamingFacts = Partial<Pick<Facts, 'logs' | 'memberLists' | 'statuses'>>;
+
+/** What a sentence calls the program of a log. "This member" is clear only if the input shows no other one. */
+export function nameWriter(log: LogDigest, facts: NamingFacts): string {
+	const { logs = [], statuses = [] } = facts;
+	const hasOthers =
+		statuses.length > 1 || logs.some(other => other.program === 'etcd' && other.document !== log.document);
+	if (log.program !== 'etcd' || !hasOthers) {
+		return nameOf(findWriter(log));
+	}
+	return findName(log.memberId, log.addresses ?? [], facts) ?? t('the member in {0}', nameFile(log, logs));
+}
+
+/** The name of the member that a log misses at this address, or else the address. */
+export function namePeer(address: string, { missedPeers = [] }: LogDigest, facts: NamingFacts): string {
+	return findName(missedPeers.find(peer => peer.addresses.includes(address))?.id, [address], facts) ?? address;
+}
+
+/** Without its folder, unless only that tells the logs apart. */
+export function nameFile({ document }: LogDigest, logs: readonly LogDigest[]): string {
+	const shorten = (path: string): string => nameOfLog(path).replace(/^.*[/\\]/, '');
+	const isUnique = logs.every(other => other.document === document || shorten(other.document) !== shorten(document));
+	return isUnique ? shorten(document) : document;
+}
+
+function findName(
+	id: string | undefined,
+	addresses: readonly string[],
+	{ logs = [], memberLists = [] }: NamingFacts,
+): string | undefined {
+	const ofOwnLogs = logs.flatMap(log => (id !== undefined && log.memberId === id ? (log.addresses ?? []) : []));
+	const isOwn = (url: string): boolean => [...addresses, ...ofOwnLogs].some(address => url.endsWith(`//${address}`));
+	const listed = answersOf(memberLists)
+		.flatMap(({ answer }) => answer.members)
+		.find(member => member.id === id || member.peerUrls.some(isOwn));
+	const initial = logs.flatMap(({ initialCluster = '' }) => initialCluster.split(',')).find(isOwn);
+	return listed?.name || initial?.split('=')[0];
+}

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { replayEvidence } from '../../drills/replay.ts';
+import { keptFolder, readDrill } from '../../drills/store.ts';
+
+/** `edit` gives the new text of a file, or nothing to leave it out. */
+async function findCauses(drill: string, edit = (_name: string, text: string): string | undefined => text) {
+	const { saved } = readDrill(keptFolder, drill).evidence;
+	const files = Object.entries(saved.files).map(([name, text]) => [name, edit(name, text)]);
+	const { report } = await replayEvidence({ files: Object.fromEntries(files.filter(([, text]) => text)) });
+	return report.causes;
+}
+
+describe('The saved logs of several members', function () {
+	this.timeout(60_000);
+
+	it('show a member that is cut off as the probes do, in one cause without a recovery', async () => {
+		for (const [drill, member] of Object.entries({ 'etcd-1-043': 'etcd-5', 'etcd-3-005': 'etcd-1' })) {
+			const causes = await findCauses(drill);
+			assert.deepEqual(
+				causes.map(({ cause, because, impact }) => [cause, because, impact]),
+				[['etcd/peer-link-broken', `${member} is cut off from all other members`, 'redundancy']],
+			);
+			assert.doesNotMatch(causes[0].action, /quorum recover/);
+		}
+	});
+
+	it('do not show that a member runs if its own log is missing or old', async () => {
+		for (const change of [() => undefined, text => text.replaceAll('2026-12-31T03', '2026-12-31T01')]) {
+			const causes = await findCauses('etcd-3-005', (name, text) => (name === 'etcd-1.log' ? change(text) : text));
+			const ids = causes.map(({ cause }) => cause);
+			assert.ok(ids.includes('etcd/member-down') && !ids.includes('etcd/peer-link-broken'), ids.join());
+			assert.doesNotMatch(JSON.stringify(causes), /quorum recover/);
+		}
+	});
+
+	it('have the same fault without the output of etcdctl', async () => {
+		const [first] = await findCauses('etcd-1-043', (name, text) => (name.endsWith('.log') ? text : undefined));
+		assert.equal(first.fault, (await findCauses('etcd-1-043'))[0].fault);
+		assert.match(first.because, /^etcd-5 has no quorum/);
+	});
+
+	it('name the member, or else its file', async () => {
+		const alone = await findCauses('etcd-1-001', (name, text) => (name === 'etcd-3.log' ? text : undefined));
+		assert.match(alone[0].because, /^this member cannot read/);
+		assert.match((await findCauses('etcd-1-001'))[0].because, /^etcd-3 cannot read/);
+		assert.match((await findCauses('etcd-1-037'))[0].because, /^the member in etcd-1\.log cannot read/);
+	});
+
+	it('have the reason of the member that rejects its peers, and no cause for those', async () => {
+		for (const [drill, member] of Object.entries({ 'etcd-1-052': 'etcd-3', 'etcd-1-053': 'etcd-1' })) {
+			const [first, ...others] = await findCauses(drill);
+			assert.ok(first.because.startsWith(`${member} rejects a certificate`), first.because);
+			assert.ok(others.every(({ cause }) => !cause.startsWith('log/')));
+		}
+	});
+
+	it('come before the errors of etcdctl', async () => {
+		assert.match((await findCauses('etcd-1-065'))[0].because, /^etcd-1 stopped/);
+		assert.equal((await findCauses('etcd-1-031'))[0].because, 'etcd has no leader');
+	});
+});
