@@ -21,6 +21,7 @@ const layers = [
 	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/inspect'] },
 	{ name: 'host', packages: [], node: ['host/node'] },
 	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'], not: ['storage'] },
+	{ name: 'causes', packages: [], node: [], not: ['storage', 'report'] },
 	{ name: 'connect', packages: [], node: ['connect'] },
 	{ name: 'backup', packages: ['@noble/ciphers/salsa\\.js'], node: ['backup/node'] },
 	{ name: 'keys', packages: [], node: ['keys'] },

@@ -16,11 +16,10 @@ const introduction = [
 	'Generated from the causes by `npm run generate`. A cause says why something fails and what to do. A [report](report.md) lists the findings that it explains below it. The JSON report has its ID in `cause`.',
 ];
 
-/** The texts of the files that define causes. */
+/** The texts of the files that define causes. Those of etcd are first, because they describe an ID that another source shares. */
 export function readCauseSources(): string[] {
-	return globSync(['src/**/causes/**/*.ts', 'src/**/causes.ts'])
-		.sort()
-		.map(path => readFileSync(path, 'utf8'));
+	const paths = ['src/causes/etcd/**/*.ts', 'src/causes/**/*.ts'].flatMap(pattern => globSync(pattern).sort());
+	return [...new Set(paths)].map(path => readFileSync(path, 'utf8'));
 }
 
 /** `docs/causes.md`: every cause with the comment above it in `sources`, and the checks that it explains. */

@@ -23,14 +23,15 @@ export function isCheckKind(kind: string): kind is CheckKind {
 const root = new URL('../', import.meta.url);
 
 /** The folders whose causes are listed. */
-const causeFolders = ['src/etcd/causes', 'src/kubernetes/causes', 'src/kubernetes/cluster-api/causes'];
+const causeFolders = ['src/causes', 'src/causes/etcd', 'src/causes/cluster-api'];
 
-/** The files in a folder and in its topics, relative to it, by name. */
+/** The files in a folder and in its topics, relative to it, by name. A topic with a list of its own is left out. */
 function listFiles(folder: string): Map<string, string> {
 	const paths = globSync('**/*.ts', { cwd: fileURLToPath(new URL(folder, root)) }).map(path =>
 		path.replaceAll('\\', '/'),
 	);
-	const named = paths.map(path => [basename(path, '.ts'), path] as const);
+	const own = paths.filter(path => !causeFolders.includes(`${folder}/${path.replace(/\/.*/, '')}`));
+	const named = own.map(path => [basename(path, '.ts'), path] as const);
 	return new Map(named.filter(([name]) => name !== 'index' && name !== 'all').sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
@@ -42,7 +43,6 @@ function readText(path: string): string {
 function findLogChecks(): [id: string, path: string][] {
 	return globSync('src/logs/**/*.ts', { cwd: fileURLToPath(root) })
 		.map(path => path.replaceAll('\\', '/'))
-		.filter(path => !/\/causes(\/|\.ts$)/.test(path))
 		.flatMap(path =>
 			[...readText(path).matchAll(/\bid: '(log\/[a-z0-9-]+)'/g)].map(([, id = '']): [string, string] => [id, path]),
 		)
@@ -107,6 +107,8 @@ export function checkLists(): ReadonlyMap<string, string> {
 	const lists = [...Object.values(checkFolders), ...causeFolders].flatMap(folder => {
 		const lines = [...listFiles(folder)]
 			.filter(([, path]) => /^export default /m.test(readText(`${folder}/${path}`)))
+			// `of-logs.ts` lists these, so that a log is judged without loading the others.
+			.filter(([, path]) => folder !== 'src/causes' || !readText(`${folder}/${path}`).includes("id: 'log/"))
 			.map(([name, path]) => `export { default as ${camelCase(name)} } from './${path}';`);
 		return lines.length === 0 ? [] : [[`${folder}/all.ts`, `${header}${lines.join('\n')}\n`] as const];
 	});

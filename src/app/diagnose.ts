@@ -4,7 +4,7 @@ import { collect, type Collected } from '../engine/collect.ts';
 import { factsNeeded } from '../engine/diagnose.ts';
 import { provedPart } from '../engine/proved-part.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
-import { causes } from '../etcd/causes/index.ts';
+import { causes } from '../causes/etcd/index.ts';
 import { checks } from '../etcd/checks/index.ts';
 import { type Secrets, accessOf, clientsOf, endpointsOf, givenMetricsUrls, metricsUrls } from '../connect/connect.ts';
 import { etcdProbes } from '../etcd/client/probes.ts';

@@ -2,8 +2,8 @@ import type { Check } from '../engine/check.ts';
 import type { Collected } from '../engine/collect.ts';
 import type { CommandWriter } from '../engine/commands.ts';
 import type { About } from '../engine/diagnose.ts';
-import { causes } from '../etcd/causes/index.ts';
-import { memberRefutations } from '../etcd/causes/refutations.ts';
+import { causes } from '../causes/etcd/index.ts';
+import { memberRefutations } from '../causes/etcd/refutations.ts';
 import { checks } from '../etcd/checks/index.ts';
 import { kubernetesFacts } from '../model/kubernetes.ts';
 

@@ -4,7 +4,7 @@ import {
 	type EtcdCertificates,
 	type EtcdRouteProbes,
 } from '../../kubernetes/client/etcd-routes.ts';
-import { expiredIn } from '../../kubernetes/causes/access-expired.ts';
+import { expiredIn } from '../../causes/access/access-expired.ts';
 import {
 	certificatesOfApiServer,
 	healthOfApiServer,

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
+import type { Report } from '../../engine/report.ts';
 import { findDoubts, findLastingErrors } from '../../logs/log-doubts.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { describeOpenError } from '../../logs/open-error.ts';

@@ -2,7 +2,7 @@ import { isEmpty, isLogName } from '../../logs/log-source.ts';
 import { isTextFile } from '../../saved/node/list-files.ts';
 import type { Inputs } from '../../saved/node/plain-inputs.ts';
 import { diskChecks } from '../../storage/checks/index.ts';
-import { logCauses } from '../../logs/causes.ts';
+import { logCauses } from '../../causes/of-logs.ts';
 import { logChecks } from '../../logs/checks/index.ts';
 import type { Cause } from '../../engine/cause.ts';
 import type { Check, CheckSettings } from '../../engine/check.ts';

@@ -4,7 +4,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed, Variant } from '../../engine/candidate.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { identifyReason } from '../../host/analysis/same-reason.ts';
-import { nameHost } from '../../host/causes/join-steps.ts';
+import { nameHost } from '../../host/reasons/join-steps.ts';
 import { nameFault } from '../../logs/fault-names.ts';
 import type { ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';

@@ -5,7 +5,7 @@ import { manual } from '../../model/action.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { howToRecover } from '../../procedures/member-remedies.ts';
 import { composed, renderRemedy } from '../../procedures/remedy.ts';
-import { isAboutPeers, lacksQuorum } from '../causes/log-findings.ts';
+import { isAboutPeers, lacksQuorum } from '../log-findings.ts';
 import { currentGroups, textsOf } from '../log-reasons.ts';
 import type { LogReason } from '../reason.ts';
 import { namePeer, type NamingFacts } from './member-names.ts';

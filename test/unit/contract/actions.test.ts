@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { allCauses } from '../../../src/app/checks-for.ts';
-import { logCauses } from '../../../src/logs/causes.ts';
+import { logCauses } from '../../../src/causes/of-logs.ts';
 import { clusterApiFaults } from '../../cluster-api/faults.ts';
 import { objectIncidents } from '../../cluster/objects/recordings.ts';
 import { podIncidents } from '../../cluster/pod-incidents.ts';

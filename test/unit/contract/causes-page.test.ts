@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { causesPage } from '../../../scripts/causes-page.ts';
 import { allCauses } from '../../../src/app/checks-for.ts';
 import type { Cause } from '../../../src/engine/cause.ts';
-import { logCauses } from '../../../src/logs/causes.ts';
+import { logCauses } from '../../../src/causes/of-logs.ts';
 
 const down: Cause = {
 	id: 'etcd/down',

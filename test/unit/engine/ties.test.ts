@@ -6,10 +6,10 @@ import { atOnce } from '../../../src/base/at-once.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { settleTies } from '../../../src/engine/ties.ts';
-import { causes as etcdCauses } from '../../../src/etcd/causes/index.ts';
-import { etcdTies } from '../../../src/etcd/causes/ties.ts';
-import { clusterCauses } from '../../../src/kubernetes/causes/index.ts';
-import { clusterTies } from '../../../src/kubernetes/causes/ties.ts';
+import { causes as etcdCauses } from '../../../src/causes/etcd/index.ts';
+import { etcdTies } from '../../../src/causes/etcd/ties.ts';
+import { clusterCauses } from '../../../src/causes/index.ts';
+import { clusterTies } from '../../../src/causes/ties.ts';
 import { parseRecording } from '../../../src/report/recording.ts';
 import { listRecordings } from '../../support/recordings.ts';
 

@@ -3,7 +3,7 @@ import { defaultSettings } from '../../../src/engine/check.ts';
 import { diagnose } from '../../../src/engine/diagnose.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { headlineOf } from '../../../src/report/headline.ts';
-import { logCauses } from '../../../src/logs/causes.ts';
+import { logCauses } from '../../../src/causes/of-logs.ts';
 import { logChecks } from '../../../src/logs/checks/index.ts';
 import { newLogTally } from '../../../src/logs/log-of.ts';
 import { now } from '../../support/facts.ts';

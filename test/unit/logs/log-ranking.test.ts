@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { diagnose } from '../../../src/engine/diagnose.ts';
 import { explain } from '../../../src/engine/explain.ts';
-import { logCauses } from '../../../src/logs/causes.ts';
+import { logCauses } from '../../../src/causes/of-logs.ts';
 import { logChecks } from '../../../src/logs/checks/index.ts';
 import { explainLog } from '../../../src/logs/explain.ts';
 import { newLogTally } from '../../../src/logs/log-of.ts';

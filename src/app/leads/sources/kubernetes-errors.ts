@@ -1,9 +1,9 @@
 import { memoize } from '../../../base/memoize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
+import { isAuthorizationError } from '../../../kubernetes/analysis/components/kubelet-errors.ts';
 import { lookUp } from '../../../kubernetes/analysis/lookup.ts';
 import { hasPassed } from '../../../kubernetes/analysis/recovery.ts';
 import { lastErrorIn } from '../../../kubernetes/analysis/applications/last-error.ts';
-import { isAuthorizationError } from '../../../kubernetes/causes/control-plane-down.ts';
 import { eventsOf, type KubeEvent } from '../../../kubernetes/events/events.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { objectLabel, type KubeObject, type ObjectReference } from '../../../model/kubernetes.ts';

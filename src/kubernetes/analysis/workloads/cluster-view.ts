@@ -1,5 +1,5 @@
 import type { Machine } from '../../../host/analysis/machine.ts';
-import type { ClusterView } from '../../../host/causes/explain-running.ts';
+import type { ClusterView } from '../../../host/reasons/explain-running.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import type { HostComponent } from '../../../model/host.ts';

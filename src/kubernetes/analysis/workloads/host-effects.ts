@@ -4,7 +4,7 @@ import { stateOf } from '../../../etcd/analysis/state.ts';
 import { conditionOf, findHistory, refusesProbe } from '../../../host/analysis/condition.ts';
 import { componentIn, machinesOf, runtimes, type Machine } from '../../../host/analysis/machine.ts';
 import { leaseHolders } from '../../../host/analysis/runs.ts';
-import type { HostExplanation } from '../../../host/causes/explanation.ts';
+import type { HostExplanation } from '../../../host/reasons/explanation.ts';
 import type { Explanation } from '../../../model/cause.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { lacksServers } from '../etcd/servers-without-quorum.ts';

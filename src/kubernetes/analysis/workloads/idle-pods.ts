@@ -3,7 +3,7 @@ import { wholeMessage } from '../../../base/whole-message.ts';
 import { isReadOnHost } from '../../../host/analysis/node-condition.ts';
 import { findStartError, isAboutDuty, weighErrors } from '../../../host/analysis/ongoing-errors.ts';
 import { explainRefusedProbe } from '../../../host/analysis/probe-failure.ts';
-import { findNamedFlag } from '../../../host/causes/explain-log.ts';
+import { findNamedFlag } from '../../../host/reasons/explain-log.ts';
 import { describeDenial, readDenial, restoreRole } from '../../../logs/denial.ts';
 import type { LogExplanation, LogReason } from '../../../logs/explain.ts';
 import { manual } from '../../../model/action.ts';

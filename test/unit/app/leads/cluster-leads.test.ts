@@ -4,7 +4,7 @@ import { applyBaseline } from '../../../../src/app/leads/expected-text.ts';
 import { leadSources } from '../../../../src/app/leads/sources/index.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { diagnose } from '../../../../src/engine/diagnose.ts';
-import { causes } from '../../../../src/etcd/causes/index.ts';
+import { causes } from '../../../../src/causes/etcd/index.ts';
 import { checks } from '../../../../src/etcd/checks/index.ts';
 import { readListedObject } from '../../../../src/kubernetes/client/read-object.ts';
 import { answering, endpoints, except, factsOf, now, silent, statusOf } from '../../../support/facts.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { nothingHeld, readHeldFacts } from '../../../../src/app/live/held-facts.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { decideUrgency } from '../../../../src/engine/urgency.ts';
-import clientPortSilent from '../../../../src/etcd/causes/access/client-port-silent.ts';
+import clientPortSilent from '../../../../src/causes/etcd/access/client-port-silent.ts';
 import { answering, factsOf } from '../../../support/facts.ts';
 import { down } from '../../../support/polled-facts.ts';
 

@@ -80,9 +80,9 @@ describe('The Kubernetes objects of a recording', () => {
 	});
 
 	it('keep each text that the source of a check names', () => {
-		const root = join(import.meta.dirname, '../../../../src/kubernetes');
+		const root = join(import.meta.dirname, '../../../../src');
 		const sources = readdirSync(root, { recursive: true, encoding: 'utf8' })
-			.filter(path => path.endsWith('.ts') && !path.startsWith('client'))
+			.filter(path => path.endsWith('.ts') && /^(?:causes|kubernetes(?!.client))/.test(path))
 			.map(path => readFileSync(join(root, path), 'utf8'));
 		const paths = [...sources.join('').matchAll(/\btextOf\(\w+((?:, (?:'\w+'|\d))+)\)/g)].map(
 			([, steps = '']) => steps.match(/[a-z]\w*/gi) ?? [],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import cause from '../../../../src/etcd/causes/access/api-server-endpoints.ts';
+import cause from '../../../../src/causes/etcd/access/api-server-endpoints.ts';
 import { endpoints, except, factsOf, silent } from '../../../support/facts.ts';
 import { kubeObjectOf, listingOf } from '../../../support/kubernetes-facts.ts';
 

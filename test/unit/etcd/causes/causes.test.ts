@@ -8,7 +8,7 @@ import { stateOf } from '../../../../src/etcd/analysis/state.ts';
 import { kubernetesStateOf } from '../../../../src/kubernetes/analysis/state.ts';
 import type { Facts, PeerConnection, Reply } from '../../../../src/model/facts.ts';
 import { headlineOf, urgencyOf } from '../../../../src/report/headline.ts';
-import { logCauses } from '../../../../src/logs/causes.ts';
+import { logCauses } from '../../../../src/causes/of-logs.ts';
 import { logChecks } from '../../../../src/logs/checks/index.ts';
 import {
 	answering,

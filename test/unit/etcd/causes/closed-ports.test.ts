@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nameVariables } from '../../../../src/app/nodes/flag-variables.ts';
-import { memberRefutations } from '../../../../src/etcd/causes/refutations.ts';
+import { memberRefutations } from '../../../../src/causes/etcd/refutations.ts';
 import { start } from '../../../../src/etcd/steps/steps.ts';
 import { explainLog } from '../../../../src/logs/explain.ts';
 import { identify } from '../../../../src/model/members.ts';

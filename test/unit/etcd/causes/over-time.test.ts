@@ -4,7 +4,7 @@ import { nothingHeld, readHeldFacts } from '../../../../src/app/live/held-facts.
 import { noteWithdrawn, provedPart } from '../../../../src/engine/proved-part.ts';
 import { findingsOf } from '../../../../src/engine/report.ts';
 import { readHistories } from '../../../../src/etcd/analysis/history/member-history.ts';
-import { causes as rules } from '../../../../src/etcd/causes/index.ts';
+import { causes as rules } from '../../../../src/causes/etcd/index.ts';
 import { reviseFacts } from '../../../../src/etcd/client/watch/last-look.ts';
 import { answering, each, endpoints, except, factsOf, ids, metricsOf, silent } from '../../../support/facts.ts';
 import { at, endedLast, judge, seen, startedAt } from '../../../support/history-facts.ts';

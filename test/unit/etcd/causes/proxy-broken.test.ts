@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import cause from '../../../../src/etcd/causes/access/proxy-broken.ts';
+import cause from '../../../../src/causes/etcd/access/proxy-broken.ts';
 import type { Facts, Stage } from '../../../../src/model/facts.ts';
 import { factsOf, memberOf, silent } from '../../../support/facts.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';
-import { memberRefutations } from '../../../../src/etcd/causes/refutations.ts';
+import { memberRefutations } from '../../../../src/causes/etcd/refutations.ts';
 import { restart } from '../../../../src/etcd/steps/steps.ts';
 import { manual } from '../../../../src/model/action.ts';
 import { parseRecording } from '../../../../src/report/recording.ts';

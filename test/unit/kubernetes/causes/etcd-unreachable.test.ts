@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { writeSteps } from '../../../../src/engine/commands.ts';
 import { controlPlaneOf as describeControlPlane } from '../../../../src/kubernetes/analysis/control-plane.ts';
-import cause from '../../../../src/kubernetes/causes/etcd-unreachable.ts';
+import cause from '../../../../src/causes/network/etcd-unreachable.ts';
 import { listingOf } from '../../../support/kubernetes-facts.ts';
 import { controlPlaneNodeOf, controlPlaneOf, nodeOf } from '../../../support/kubernetes-objects.ts';
 

@@ -3,8 +3,8 @@ import { findCauses } from '../../../../src/engine/cause.ts';
 import { atOnce } from '../../../../src/base/at-once.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { Crashes } from '../../../../src/engine/crashes.ts';
-import kubeletStopped from '../../../../src/kubernetes/causes/kubelet-stopped.ts';
-import { refutations } from '../../../../src/kubernetes/causes/refutations.ts';
+import kubeletStopped from '../../../../src/causes/nodes/kubelet-stopped.ts';
+import { refutations } from '../../../../src/causes/refutations.ts';
 import { now } from '../../../support/facts.ts';
 import { kubernetesFactsOf, listingOf } from '../../../support/kubernetes-facts.ts';
 import {

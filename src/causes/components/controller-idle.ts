@@ -1,0 +1,139 @@
+import { t } from '../../base/localize.ts';
+import { cause } from '../../engine/cause.ts';
+import { kubectl, manual, type Step } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import { backendOf } from '../../kubernetes/analysis/backends.ts';
+import {
+	dependencyFacts,
+	dependentChecks,
+	dependentsOf,
+	workloadsInWords,
+} from '../../kubernetes/analysis/dependents.ts';
+import { lookUp, namedOf } from '../../kubernetes/analysis/lookup.ts';
+import { flagAnchor } from '../../kubernetes/analysis/problem.ts';
+import { isPodReady } from '../../kubernetes/analysis/recovery.ts';
+import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
+import { deploymentsWithoutPods, isUnobserved } from '../../kubernetes/analysis/workloads/silent-workloads.ts';
+import { retryCreation } from '../../kubernetes/steps/object-steps.ts';
+import { covers, textOf, type KubeObject } from '../../model/kubernetes.ts';
+
+/** Objects that wait for the controller of `kind`. */
+interface UndoneWork {
+	readonly kind: string;
+	readonly idle: readonly KubeObject[];
+	readonly effect: string;
+	readonly retry: readonly Step[];
+}
+
+/** The controller manager runs, but Deployments get no pods, or Services with ready pods get no endpoints. */
+export default cause({
+	id: 'kubernetes/controller-idle',
+	title: 'Controller does not do its work',
+	needs: ['now'],
+	uses: [...dependencyFacts, 'clusterRoleBindings'],
+	acceptsPartial: true,
+	explains: [...dependentChecks, 'host/error-recurs', 'kubernetes/api-access-fails'],
+	isFallback: true,
+	*find(facts, findings) {
+		const work = findMissingPods(facts) ?? findMissingEndpoints(facts, findings);
+		if (!work) {
+			return;
+		}
+		const { kind, idle, effect, retry } = work;
+		const { findings: explains, links } = dependentsOf(facts, findings, idle);
+		const controller = kind.toLowerCase();
+		const account = `${controller}-controller`;
+		const role = `system:controller:${account}`;
+		const bindings = facts.clusterRoleBindings?.objects.map(({ metadata }) => metadata.name) ?? [];
+		const isUnbound =
+			covers(facts.clusterRoleBindings) &&
+			bindings.some(name => name.startsWith('system:controller:')) &&
+			!bindings.includes(role);
+		const bind = manual(t('Create the binding again. An API server also does that when it starts.'), {
+			calls: [
+				kubectl(
+					'create',
+					'clusterrolebinding',
+					role,
+					`--clusterrole=${role}`,
+					`--serviceaccount=kube-system:${account}`,
+				),
+			],
+		});
+		const inspect = manual(
+			t(
+				'Search the log of kube-controller-manager for "{0}", and check its flag --controllers. On a managed cluster, contact the provider.',
+				controller,
+			),
+		);
+		const anchor = flagAnchor('kube-controller-manager', 'controllers');
+		const sign = explains.find(({ check }) => check === 'kubernetes/pods-not-created');
+		yield {
+			...(isUnbound && { variant: { fault: 'permission-denied' } }),
+			effect,
+			because: isUnbound
+				? t('the {0} controller has lost its permissions: the ClusterRoleBinding {1} does not exist', kind, role)
+				: t('the {0} controller of kube-controller-manager does not create them', kind),
+			evidence: sign ? [sign.message, ...links] : links,
+			action: isUnbound ? [bind, ...retry] : [inspect],
+			impact: 'workloads',
+			layer: 'controllers',
+			isFallback: !isUnbound,
+			isProved: isUnbound,
+			misses: kind === 'EndpointSlice' && !isUnbound ? [{ program: 'kube-controller-manager' }] : [],
+			...(!isUnbound && { anchor }),
+			explains: [...explains, ...(isUnbound ? findings.filter(isOfManager) : [])],
+		};
+	},
+});
+
+function findMissingPods(facts: Partial<Facts> & Pick<Facts, 'now'>): UndoneWork | undefined {
+	const idle = deploymentsWithoutPods(facts, facts.now);
+	if (idle.length === 0) {
+		return undefined;
+	}
+	return {
+		kind: idle.some(isUnobserved) ? 'Deployment' : 'ReplicaSet',
+		idle,
+		effect: t('Pods of {0} are missing', workloadsInWords(idle.map(namedOf))),
+		retry: retryCreation(idle.map(namedOf), facts.now),
+	};
+}
+
+/** Quorum default. */
+const observedMs = 30_000;
+
+/** The controller gives each Service with a selector an EndpointSlice, even if the selector or a port is wrong. */
+function findMissingEndpoints(
+	facts: Partial<Facts> & Pick<Facts, 'now'>,
+	findings: readonly Finding[],
+): UndoneWork | undefined {
+	const { endpointSlices, now } = facts;
+	const lacksSlice = ({ metadata: { namespace, name, creationTimestamp = '' } }: KubeObject): boolean =>
+		covers(endpointSlices, namespace) &&
+		now - Date.parse(creationTimestamp) > observedMs &&
+		inNamespace(endpointSlices?.objects ?? [], namespace).every(
+			slice => textOf(slice, 'metadata', 'labels', 'kubernetes.io/service-name') !== name,
+		);
+	const idle = findings
+		.filter(({ check }) => check === 'kubernetes/service-without-endpoints')
+		.flatMap(({ subject }) => (subject.kind === 'object' && lookUp(facts, { ...subject, kind: 'Service' })) || [])
+		.filter(service => lacksSlice(service) && backendOf(facts, service).pods.some(isPodReady));
+	// Without any slice of this controller, nothing shows that the cluster has one.
+	const isOfController = (slice: KubeObject): boolean =>
+		textOf(slice, 'metadata', 'labels', 'endpointslice.kubernetes.io/managed-by') === 'endpointslice-controller.k8s.io';
+	if (idle.length === 0 || !endpointSlices?.objects.some(isOfController)) {
+		return undefined;
+	}
+	return {
+		kind: 'EndpointSlice',
+		idle,
+		effect: t('The endpoints of {0} are missing', workloadsInWords(idle.map(namedOf))),
+		retry: [],
+	};
+}
+
+function isOfManager({ data }: Finding): boolean {
+	return data?.['component'] === 'kube-controller-manager';
+}

@@ -1,0 +1,51 @@
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { manualCause } from '../../engine/cause.ts';
+import { isOfMachine } from '../../host/reasons/explain-host.ts';
+import { manual } from '../../model/action.ts';
+import { findSuspects } from '../../kubernetes/analysis/applications/container-fault.ts';
+import { findCrash } from '../../kubernetes/analysis/applications/exit-faults.ts';
+import { dependencyFacts, dependentChecks, dependentsOf } from '../../kubernetes/analysis/dependents.ts';
+import { findWrongDns } from '../../kubernetes/analysis/dns-of-nodes.ts';
+import { nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+
+const wrongAddress = 'kubernetes/address-without-service';
+
+/** The kubelet gives its pods a DNS server that does not exist. It explains the pods on that node that end with a failed lookup. */
+export default manualCause({
+	id: 'kubernetes/dns-address-wrong',
+	title: 'Pods get a wrong address for DNS',
+	isProved: true,
+	needs: ['hosts', 'services', 'pods', 'now'],
+	uses: [...dependencyFacts, 'podLogs'],
+	acceptsPartial: true,
+	explains: [...dependentChecks, wrongAddress],
+	*find(facts, findings) {
+		for (const [first, ...others] of Map.groupBy(findWrongDns(facts), ({ address }) => address).values()) {
+			if (!first) {
+				continue;
+			}
+			const { address, expected, location } = first;
+			const machines = [first, ...others].map(({ machine }) => machine);
+			const where = namesOf(machines.map(({ name }) => name));
+			const pods = findSuspects(facts)
+				.filter(({ pod }) => machines.some(({ state }) => state.nodeName === nodeNameOf(pod)))
+				.filter(suspect => findCrash(suspect, facts)?.needsDns)
+				.map(({ pod }) => pod);
+			const own = findings.filter(each => each.check === wrongAddress && machines.some(one => isOfMachine(each, one)));
+			yield {
+				effect: t('New pods on {0} cannot resolve names', where),
+				because: t('clusterDNS is {0}, but the Service kube-dns has {1}', address, expected),
+				evidence: [t('No Service has the address {0}.', address)],
+				action: [
+					manual(t('On {0}, set clusterDNS to {1}, and restart the kubelet.', where, expected)),
+					manual(t('Then replace the pods that cannot resolve names: a pod keeps the address that it started with.')),
+				],
+				impact: 'workloads',
+				layer: 'kubelet',
+				location,
+				explains: [...own, ...dependentsOf(facts, findings, pods).findings],
+			};
+		}
+	},
+});

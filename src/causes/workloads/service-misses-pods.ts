@@ -1,0 +1,159 @@
+import { t } from '../../base/localize.ts';
+import type { Proposed } from '../../engine/candidate.ts';
+import { manualCause } from '../../engine/cause.ts';
+import { manual, type ManualStep } from '../../model/action.ts';
+import type { Anchor, Finding } from '../../model/finding.ts';
+import { jsonEntriesOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { findNearMiss, findPortMisses } from '../../kubernetes/analysis/applications/service-match.ts';
+import { backendOf, isScaledToZero } from '../../kubernetes/analysis/backends.ts';
+import {
+	dependencyFacts,
+	dependentChecks,
+	dependentsOf,
+	workloadsInWords,
+} from '../../kubernetes/analysis/dependents.ts';
+import { lookUp, namedOf, type Lists } from '../../kubernetes/analysis/lookup.ts';
+import { fieldAnchor } from '../../kubernetes/analysis/problem.ts';
+import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
+import { joinSteps, maxJoined, onObject, shortName } from '../../kubernetes/steps/object-steps.ts';
+
+const [noEndpoints, portMismatch] = [
+	'kubernetes/service-without-endpoints',
+	'kubernetes/service-port-mismatch',
+] as const;
+
+const scaledToZero = () => ({ id: 'kubernetes/scaled-to-zero', title: t('A workload is scaled to 0') });
+const missesPods = () => ({ id: 'kubernetes/service-misses-pods', title: t('A Service does not lead to its pods') });
+
+/** Equal `because` means the same mistake. */
+interface Miss {
+	readonly service: KubeObject;
+	readonly because: string;
+	readonly evidence?: string;
+	readonly step: ManualStep;
+	readonly anchor: Anchor;
+	readonly grade: 'certain' | 'likely' | 'scaled';
+}
+
+/**
+ * The selector of a Service differs from the labels of a workload in one label, or its target port or protocol differs from
+ * the ports of its pods. A container can listen on a port that it does not declare, so that is certain only with a probe.
+ * Or its workload is scaled to 0 without an autoscaler, which may be intended.
+ */
+export default manualCause({
+	id: 'kubernetes/service-misses-pods',
+	title: 'A Service does not lead to its pods',
+	variants: () => [missesPods(), scaledToZero()],
+	needs: ['services', 'pods'],
+	uses: dependencyFacts,
+	acceptsPartial: true,
+	explains: [...dependentChecks, portMismatch],
+	*find(facts, findings) {
+		const reported = findings.filter(({ check }) => check === noEndpoints || check === portMismatch);
+		const byService = Map.groupBy(reported, ({ subject }) =>
+			subject.kind === 'object' ? lookUp(facts, { ...subject, kind: 'Service' }) : undefined,
+		);
+		const misses = [...byService].flatMap(([service, own]) => (service && findMiss(facts, service, own)) ?? []);
+		for (const [first, ...others] of Map.groupBy(misses, ({ because, grade }) => `${grade} ${because}`).values()) {
+			if (first) {
+				const all = [first, ...others];
+				const services = all.map(({ service }) => service);
+				// A wrong port does not explain why the pods are not ready.
+				const own = services.flatMap(service => byService.get(service) ?? []);
+				const ofPorts = own.filter(({ check }) => check === portMismatch);
+				const explains = ofPorts.length > 0 ? ofPorts : dependentsOf(facts, findings, services).findings;
+				yield { ...explain(first, all), explains };
+			}
+		}
+	},
+});
+
+function findMiss(facts: Lists, service: KubeObject, findings: readonly Finding[]): Miss | undefined {
+	const { pods, workloads } = backendOf(facts, service);
+	if (findings.some(({ check }) => check === portMismatch)) {
+		return findPortMiss(facts, service);
+	}
+	const [workload] = workloads;
+	if (pods.length > 0 || !workloads.every(each => isScaledToZero(each) && !hasAutoscaler(facts, each))) {
+		return undefined;
+	}
+	if (!workload) {
+		return findSelectorMiss(facts, service);
+	}
+	return {
+		service,
+		because: t('the workload is scaled to 0, which may be intended'),
+		evidence: t('{0} {1} has 0 replicas.', workload.kind, shortName(workload)),
+		step: manual(t('If it should run, set REPLICAS to its number of pods, and run:'), {
+			calls: [onObject('scale', workload, { before: '--replicas=', variable: 'REPLICAS' })],
+		}),
+		anchor: fieldAnchor(workload, 'spec', 'replicas'),
+		grade: 'scaled',
+	};
+}
+
+function hasAutoscaler({ horizontalPodAutoscalers }: Lists, { metadata }: KubeObject): boolean {
+	return inNamespace(horizontalPodAutoscalers?.objects ?? [], metadata.namespace).some(
+		each => textOf(each, 'spec', 'scaleTargetRef', 'name') === metadata.name,
+	);
+}
+
+function findSelectorMiss(facts: Lists, service: KubeObject): Miss | undefined {
+	const { workload, key = '', wanted, found } = findNearMiss(facts, service) ?? {};
+	const [label, name] = [`${key}=${wanted}`, workload && workloadsInWords([workload])];
+	if (name === undefined) {
+		return undefined;
+	}
+	const patch = JSON.stringify({ spec: { selector: { [key]: null, ...(found && { [found[0]]: found[1] }) } } });
+	return {
+		service,
+		because: found
+			? t('it selects {0}, but the pods of {1} have {2}', label, name, found.join('='))
+			: t('it selects {0}, which the pods of {1} do not have', label, name),
+		// Without its only label, the Service would have no selector.
+		step:
+			found || jsonEntriesOf(service, 'spec', 'selector').length > 1
+				? manual(t('If these are the pods of the Service, correct its selector, also in its manifest.'), {
+						calls: [onObject('patch', service, `--patch=${patch}`)],
+					})
+				: manual(t('If these are the pods of the Service, give them the label {0}, or correct its selector.', label)),
+		anchor: fieldAnchor(service, 'spec', 'selector', key),
+		grade: 'certain',
+	};
+}
+
+function findPortMiss(facts: Lists, service: KubeObject): Miss | undefined {
+	const [miss] = findPortMisses(facts, service);
+	if (!miss) {
+		return undefined;
+	}
+	const { index, field, because, fitting, isCertain } = miss;
+	const patch = JSON.stringify([{ op: 'replace', path: `/spec/ports/${index}/${field}`, value: fitting }]);
+	const text = t('If the application listens as its container declares, correct the Service, also in its manifest.');
+	return {
+		service,
+		because,
+		...(!isCertain && { evidence: t('A container can listen on a port that it does not declare.') }),
+		step: manual(text, fitting ? { calls: [onObject('patch', service, '--type=json', `--patch=${patch}`)] } : {}),
+		anchor: fieldAnchor(service, 'spec', 'ports', index, field),
+		grade: isCertain ? 'certain' : 'likely',
+	};
+}
+
+function explain({ because, grade, anchor }: Miss, all: readonly Miss[]): Proposed<ManualStep> {
+	const services = workloadsInWords(all.map(({ service }) => namedOf(service)));
+	const shown = all.slice(0, maxJoined);
+	return {
+		variant: grade === 'scaled' ? scaledToZero() : missesPods(),
+		effect:
+			grade === 'likely' ? t('Connections to {0} probably fail', services) : t('Connections to {0} fail', services),
+		because,
+		evidence: [...new Set(shown.flatMap(({ evidence }) => evidence ?? []))],
+		action: joinSteps(shown.map(({ step }) => step)),
+		impact: grade === 'certain' ? 'workloads' : 'load',
+		...(grade === 'likely' && { urgentIf: t('its clients get errors') }),
+		layer: 'workloads',
+		anchor,
+		anchors: all.map(each => each.anchor),
+	};
+}
