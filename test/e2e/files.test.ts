@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { checks } from '../../src/etcd/checks/index.ts';
+import { startMs } from '../../src/kubernetes/analysis/backends.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster, type Member } from '../support/etcd-cluster.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
@@ -38,6 +39,7 @@ describe('A window with the files of two clusters @release', function () {
 
 	let dir: string;
 	let production: Cluster | undefined;
+	let nodeCreatedAt = 0;
 	let staging: KubeApiServer | undefined;
 	let window: BrowserWindow;
 
@@ -53,6 +55,7 @@ describe('A window with the files of two clusters @release', function () {
 			...controlPlaneOf('cp-1', { etcdFlags: [`--advertise-client-urls=${staging.etcd.endpoints[0]}`] }),
 			{ apiVersion: 'v1', kind: 'Node', metadata: { name: 'worker-1' }, status: { conditions } },
 		]);
+		nodeCreatedAt = Date.now();
 		const connections = [
 			{ name: 'production', endpoints: production.endpoints },
 			{ name: 'staging', endpoints: staging.etcd.endpoints },
@@ -180,6 +183,8 @@ describe('A window with the files of two clusters @release', function () {
 	});
 
 	it('leads from a finding without a file to its line in the Node', async () => {
+		// A younger node may still start, so it has no cause, and its marker another grade.
+		await window.page.waitForTimeout(Math.max(0, nodeCreatedAt + startMs - Date.now()));
 		await diagnose('shop');
 		await showOnlyMarkers('node-not-ready');
 		await markers('Node.worker-1.yaml').waitFor();
