@@ -208,7 +208,7 @@ export class LogTally {
 			...(this.#last !== undefined && { last: this.#last }),
 			...this.#messages.finish(),
 			...this.#groups.finish(this.#lines),
-			...this.#member.finish(this.#last ?? 0),
+			...this.#member.finish(this.#last ?? 0, this.#reader.hasSeveralHosts),
 		});
 		return this.#reader.hasSeveralHosts ? log : withoutOutlivedExit(log);
 	}

@@ -16,7 +16,7 @@ export function acrossRotations(logs: readonly LogDigest[]): LogDigest[] {
 }
 
 /** The log with all its errors as history. */
-export function outdatedLog({ ending: _ending, ...log }: LogDigest): LogDigest {
+export function outdatedLog({ ending: _ending, missedPeers: _missedPeers, ...log }: LogDigest): LogDigest {
 	const outdated = <T>(all: readonly T[] = []) => all.map(each => ({ ...each, isBeforeStart: true as const }));
 	const [groups, otherErrors, tail] = [outdated(log.groups), outdated(log.otherErrors), outdated(log.tail)];
 	return { ...log, groups, otherErrors, tail, retriedErrors: [], lastErrors: [] };

@@ -98,6 +98,8 @@ export const logShape = v.object({
 	initialCluster: v.exactOptional(text),
 	/** Hosts and ports at which others reach the member that wrote the log. */
 	addresses: v.exactOptional(texts),
+	/** It has lines of several hosts or members, so its ID and addresses do not say who wrote a line. */
+	hasSeveralWriters: v.exactOptional(v.literal(true)),
 	/** At the end of the log. */
 	missedPeers: v.exactOptional(v.array(missedPeer)),
 	/** Milliseconds since 1970. */

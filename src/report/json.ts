@@ -1,7 +1,7 @@
 import type { CheckVerdict, Report } from '../engine/diagnose.ts';
 import { explain, type ExplainedCause } from '../engine/explain.ts';
 import { decideUrgency } from '../engine/urgency.ts';
-import { identifyFault } from '../model/fault-ids.ts';
+import { identifyFault } from './fault-ids.ts';
 import type { Finding, Subject } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import type { Lead } from '../model/shapes/lead-shape.ts';

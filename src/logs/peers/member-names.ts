@@ -16,7 +16,10 @@ export function nameWriter(log: LogDigest, facts: NamingFacts): string {
 	if (log.program !== 'etcd' || !hasOthers) {
 		return nameOf(findWriter(log));
 	}
-	return findName(log.memberId, log.addresses ?? [], facts) ?? t('the member in {0}', nameFile(log, logs));
+	// A member can advertise the address of another one by mistake.
+	const isShared = logs.some(other => other !== log && other.addresses?.some(each => log.addresses?.includes(each)));
+	const name = log.hasSeveralWriters ? undefined : findName(log.memberId, isShared ? [] : (log.addresses ?? []), facts);
+	return name ?? t('the member in {0}', nameFile(log, logs));
 }
 
 /** The name of the member that a log misses at this address, or else the address. */
@@ -31,6 +34,7 @@ export function nameFile({ document }: LogDigest, logs: readonly LogDigest[]): s
 	return isUnique ? shorten(document) : document;
 }
 
+/** Undefined if the ID and the addresses fit several members. */
 function findName(
 	id: string | undefined,
 	addresses: readonly string[],
@@ -40,7 +44,8 @@ function findName(
 	const isOwn = (url: string): boolean => [...addresses, ...ofOwnLogs].some(address => url.endsWith(`//${address}`));
 	const listed = answersOf(memberLists)
 		.flatMap(({ answer }) => answer.members)
-		.find(member => member.id === id || member.peerUrls.some(isOwn));
-	const initial = logs.flatMap(({ initialCluster = '' }) => initialCluster.split(',')).find(isOwn);
-	return listed?.name || initial?.split('=')[0];
+		.filter(member => member.id === id || member.peerUrls.some(isOwn));
+	const initial = logs.flatMap(({ initialCluster = '' }) => initialCluster.split(',')).filter(isOwn);
+	const names = listed.length > 0 ? listed.map(({ name }) => name) : initial.map(entry => entry.split('=')[0]);
+	return new Set(names).size === 1 && names[0] !== '' ? names[0] : undefined;
 }

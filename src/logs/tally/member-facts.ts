@@ -16,6 +16,7 @@ const ownUrls = /(advertise|listen)[-_](?:peer|client)[-_]urls\W{1,4}(?:variable
 /** Collects what an etcd member logs about itself. */
 export class MemberFacts {
 	#memberId: string | undefined;
+	#hasOtherId = false;
 	#initialCluster: string | undefined;
 	#defragmented: LogDigest['defragmented'];
 	readonly #addresses = new Set<string>();
@@ -23,7 +24,9 @@ export class MemberFacts {
 	readonly #linkLines: LogLine[] = [];
 
 	add(line: LogLine): void {
-		this.#memberId ??= textField(line, 'local-member-id');
+		const id = textField(line, 'local-member-id');
+		this.#memberId ??= id;
+		this.#hasOtherId ||= id !== undefined && id !== this.#memberId;
 		this.#initialCluster ??= textField(line, 'initial-cluster') || undefined;
 		if (line.msg === 'finished defragmenting directory') {
 			this.#addDefragmentation(line);
@@ -70,9 +73,15 @@ export class MemberFacts {
 	/** `end` is the time of the last line. */
 	finish(
 		end: number,
-	): Pick<LogDigest, 'memberId' | 'initialCluster' | 'addresses' | 'missedPeers' | 'defragmented' | 'compactions'> {
-		const missedPeers = findMissedPeers(this.#linkLines, end);
+		hasSeveralHosts: boolean,
+	): Pick<
+		LogDigest,
+		'memberId' | 'initialCluster' | 'addresses' | 'hasSeveralWriters' | 'missedPeers' | 'defragmented' | 'compactions'
+	> {
+		const hasSeveralWriters = hasSeveralHosts || this.#hasOtherId;
+		const missedPeers = hasSeveralWriters ? [] : findMissedPeers(this.#linkLines, end);
 		return {
+			...(hasSeveralWriters && { hasSeveralWriters }),
 			...(missedPeers.length > 0 && { missedPeers }),
 			...(this.#memberId !== undefined && { memberId: this.#memberId }),
 			...(this.#initialCluster !== undefined && { initialCluster: this.#initialCluster }),

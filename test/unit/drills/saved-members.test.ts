@@ -46,6 +46,18 @@ describe('The saved logs of several members', function () {
 		assert.match((await findCauses('etcd-1-037'))[0].because, /^the member in etcd-1\.log cannot read/);
 	});
 
+	it('blame no member for the damage of another one in the same file', async () => {
+		const { files } = readDrill(keptFolder, 'etcd-1-016').evidence['saved'];
+		for (const strip of [
+			text => text,
+			text => text.replace(/^.*? etcd\[\d+\]: /gm, '').replace(/^.* systemd\[.*\n/gm, ''),
+		]) {
+			const both = strip(files['etcd-1.log'] + files['etcd-2.log']);
+			const { report } = await replayEvidence({ files: { 'both.log': both, 'etcd-3.log': files['etcd-3.log'] } });
+			assert.equal(report.causes[0].because, 'the data directory of the member in both.log is damaged');
+		}
+	});
+
 	it('have the reason of the member that rejects its peers, and no cause for those', async () => {
 		for (const [drill, member] of Object.entries({ 'etcd-1-052': 'etcd-3', 'etcd-1-053': 'etcd-1' })) {
 			const [first, ...others] = await findCauses(drill);

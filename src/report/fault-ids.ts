@@ -1,4 +1,4 @@
-import type { FoundCause } from './shapes/cause-shape.ts';
+import type { FoundCause } from '../model/shapes/cause-shape.ts';
 
 /** Sources have public IDs of their own for these faults. */
 const sharedFaults: Readonly<Record<string, readonly string[]>> = {
