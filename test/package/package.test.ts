@@ -31,9 +31,14 @@ describe('The package', () => {
 	let window: BrowserWindow | undefined;
 
 	before(async function () {
-		this.timeout(120_000);
+		// The production build and the scan for secrets take longer than all the rest.
+		this.timeout(480_000);
 		dir = makeTempDir('package');
 		await run('npm', ['run', 'package', '--', 'vsix'], { cwd: root, env: node24Env() });
+	});
+
+	before(async function () {
+		this.timeout(120_000);
 		cluster = await startCluster();
 		await cluster.member(1).kill();
 		const settings = join(dir, 'workspace', '.vscode', 'settings.json');
