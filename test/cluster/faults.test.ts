@@ -140,7 +140,8 @@ async function settle(node: NodeName): Promise<void> {
 }
 
 describe('The first sentence of the report on a kubeadm cluster', function () {
-	this.timeout(240_000);
+	// A test that runs out of time goes on beside the next one, so this must cover the repair and `settle`.
+	this.timeout(600_000);
 	before(() => cluster.start());
 
 	for (const { scenario, name, node, make, until, undo, at, overSsh } of faults) {
