@@ -1,5 +1,6 @@
 import type { ActionStep, Step } from '../model/action.ts';
 import type { Explanation } from '../model/cause.ts';
+import { worstImpact } from '../model/impact.ts';
 import type { Component } from './component.ts';
 import type { Facts } from '../model/facts.ts';
 import type { Anchor, Finding, Location } from '../model/finding.ts';
@@ -89,4 +90,12 @@ export interface Candidate {
 	readonly findings: readonly Finding[];
 	/** IDs of the causes that it comes after. */
 	readonly after?: readonly string[];
+}
+
+/** A cause that stands for others is as bad and as urgent as the worst of them. */
+export function takeWorst(all: readonly Proposed[]): Pick<Proposed, 'impact' | 'isUrgent'> {
+	return {
+		impact: worstImpact(all.map(({ impact }) => impact)),
+		...(all.some(({ isUrgent }) => isUrgent) && { isUrgent: true }),
+	};
 }

@@ -1,6 +1,5 @@
 import { accountsFor } from './component.ts';
-import { worstImpact } from '../model/impact.ts';
-import type { Candidate } from './candidate.ts';
+import { takeWorst, type Candidate } from './candidate.ts';
 import { canLeadTo } from './premises.ts';
 
 /**
@@ -33,11 +32,10 @@ export function foldByComponents(candidates: readonly Candidate[]): Candidate[] 
 
 function addEffect(root: Candidate, effect: Candidate): Candidate {
 	const both = [root.proposed, effect.proposed];
-	const impact = worstImpact(both.map(each => each.impact));
 	const breaks = both.flatMap(each => each.breaks ?? []);
 	return {
 		...root,
-		proposed: { ...root.proposed, impact, breaks },
+		proposed: { ...root.proposed, ...takeWorst(both), breaks },
 		findings: [...new Set([...root.findings, ...effect.findings])],
 	};
 }

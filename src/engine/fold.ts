@@ -1,8 +1,7 @@
 import type { Finding } from '../model/finding.ts';
-import { worstImpact } from '../model/impact.ts';
 import { layerHeight } from '../model/layer.ts';
 import { nodeDownSymptoms, outageSymptoms } from '../model/symptom-checks.ts';
-import type { Candidate } from './candidate.ts';
+import { takeWorst, type Candidate } from './candidate.ts';
 import type { Crashes } from './crashes.ts';
 import { foldByComponents } from './fold-components.ts';
 import { withoutOffLimits } from './off-limits.ts';
@@ -77,7 +76,7 @@ function sharesSubject(root: Candidate, effect: Candidate): boolean {
 	return own.size === 0 || others.length === 0 || others.some(subject => own.has(subject));
 }
 
-/** An effect that stays names its causes, and these get its impact if that is worse. */
+/** An effect that stays names its causes, and these get its impact and urgency if those are worse. */
 function linkEffects(candidates: readonly Candidate[]): Candidate[] {
 	const links = candidates
 		.filter(({ proposed }) => proposed.leadsTo)
@@ -85,8 +84,8 @@ function linkEffects(candidates: readonly Candidate[]): Candidate[] {
 	return candidates.map(each => {
 		const after = [...new Set(links.filter(({ effect }) => effect === each).map(({ root }) => root.id))];
 		const effects = links.filter(({ root }) => root === each).map(({ effect }) => effect);
-		const impact = worstImpact([each, ...effects].map(({ proposed }) => proposed.impact));
-		const proposed = impact === each.proposed.impact ? each.proposed : { ...each.proposed, impact };
+		const worst = takeWorst([each, ...effects].map(({ proposed }) => proposed));
+		const proposed = effects.length === 0 ? each.proposed : { ...each.proposed, ...worst };
 		return { ...each, proposed, ...(after.length > 0 && { after }) };
 	});
 }

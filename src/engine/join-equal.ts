@@ -1,5 +1,4 @@
-import { worstImpact } from '../model/impact.ts';
-import type { Candidate } from './candidate.ts';
+import { takeWorst, type Candidate } from './candidate.ts';
 import type { ActionWriter } from './write-action.ts';
 
 /** Makes one candidate of those that have the same ID and `sameFault.key`. It takes the position of the first. */
@@ -23,7 +22,7 @@ function join(first: Candidate, others: readonly Candidate[], write: ActionWrite
 		action: [...actions.values()].flat(),
 		breaks: parts.flatMap(({ breaks = [] }) => breaks),
 		misses: parts.flatMap(({ misses = [] }) => misses),
-		impact: worstImpact(parts.map(({ impact }) => impact)),
+		...takeWorst(parts),
 		...first.proposed.sameFault?.describe([...new Set(parts.flatMap(({ sameFault }) => sameFault?.place ?? []))]),
 	};
 	const isProved = all.every(each => each.isProved);

@@ -17,6 +17,14 @@ describe('A cause that only misses components', () => {
 		assert.deepEqual(fold(dns, onA, runtime), ['a workloads a,dns', 'b redundancy b']);
 	});
 
+	it('does not wait until morning as part of another one', () => {
+		const urgent = candidateOf('urgent', { isUrgent: true, misses: [kubelet('a')] });
+		assert.deepEqual(
+			foldByComponents([onA, urgent]).map(({ id, proposed }) => [id, proposed.isUrgent]),
+			[['a', true]],
+		);
+	});
+
 	for (const [what, proposed] of Object.entries({
 		'on another node': { breaks: [kubelet('c')] },
 		'on a node that is not known': { breaks: [kubelet(undefined)] },
