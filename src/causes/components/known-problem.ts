@@ -54,7 +54,7 @@ export default manualCause({
 				const { topic, finding } = worst;
 				const steps = stepsWithDoubt(worst.remedy, installationOf(facts));
 				const proposed: Proposed<ManualStep> = {
-					variant: { id: 'log/known-problem', title: finding.title },
+					variant: { id: 'log/known-problem', title: finding.title, fault: topic.id },
 					because: t(worst.because, nameWriter(log, facts)),
 					evidence: [finding.message],
 					action: steps.some(discardsData) ? steps : [manual(finding.remedy)],

@@ -16,7 +16,10 @@ import { findLostPeers, lostPeerFacts, type LostPeer } from '../../kubernetes/an
 import { listMemberPods, type MemberPod } from '../../kubernetes/analysis/etcd/member-pods.ts';
 import { aboutNode, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
 
-type Reason = Pick<Proposed<ManualStep>, 'because' | 'action' | 'isPointer' | 'isObserved' | 'leadsTo' | 'sameFault'>;
+type Reason = Pick<
+	Proposed<ManualStep>,
+	'because' | 'action' | 'isPointer' | 'isObserved' | 'leadsTo' | 'sameFault' | 'variant'
+>;
 
 const lost = 'kubernetes/etcd-peer-lost';
 
@@ -99,11 +102,19 @@ function explainCertificate(peer: LostPeer): Reason | undefined {
 	const date = / is after (\d{4}-\d\d-\d\d)/.exec(peer.reports[0]?.error.text ?? '')?.[1];
 	if (isAlways(peer, 'expired') && date !== undefined) {
 		const { because, renew } = describeExpiry(peer.name, date, members);
-		return { because, action: [renew], isObserved: true };
+		return { variant: { fault: 'certificate-expired' }, because, action: [renew], isObserved: true };
 	}
 	const [, fault] = certificateFaults.find(([failure]) => isAlways(peer, failure)) ?? [];
 	const described = fault && describeFault(fault, [{ ...from, endpoint: findPeerUrl(peer) }], false);
-	return described && { because: described.because, action: [manual(described.action, { members })], isObserved: true };
+	const variant = { fault: fault === 'early' ? 'certificate-expired' : 'certificate-unusable' };
+	return (
+		described && {
+			variant,
+			because: described.because,
+			action: [manual(described.action, { members })],
+			isObserved: true,
+		}
+	);
 }
 
 function findPeerUrl({ pod, host, reports }: LostPeer): string {

@@ -42,6 +42,7 @@ export default cause({
 			const members = expired.map(({ reply }) => stepMember(reply));
 			const { because, renew } = describeExpiry(names, date, members);
 			yield {
+				variant: { fault: 'certificate-expired' },
 				because,
 				evidence: [t('TLS handshake with {0}: {1}', first.reply.endpoint, first.handshake.untrusted ?? '')],
 				action: [renew, restart(members)],
@@ -72,6 +73,7 @@ export default cause({
 			const { because, action, files = ownFiles } = describeFault(fault, replies, replies.length === seen.length);
 			const members = replies.map(stepMember);
 			yield {
+				...(fault === 'early' && { variant: { fault: 'certificate-expired' } }),
 				...(fault === 'trust' && {
 					variant: { id: 'etcd/peer-certificate', title: t('Member does not trust the CA of its peers') },
 				}),
