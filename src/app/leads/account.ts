@@ -64,7 +64,7 @@ function isLater({ since = 0 }: Part, { first = Infinity }: Anomaly): boolean {
 const minNameLength = 3;
 
 /** Whether a finding is about the log of this component, or about an object that the error names. */
-function reports({ subject, data }: Finding, { component, line }: Anomaly): boolean {
+export function reports({ subject, data }: Finding, { component, line }: Pick<Anomaly, 'component' | 'line'>): boolean {
 	if (subject.kind !== 'object') {
 		return false;
 	}

@@ -12,7 +12,7 @@ import { findSuspect } from './suspect-setting.ts';
 import { findEarliest, findTrouble, type Trouble } from './trouble.ts';
 
 const maxErrors = 2;
-const maxItems = 10;
+export const maxItems = 10;
 /** The logs of further parts are not read. */
 const maxParts = 10;
 /** Beside a cause, older changes only distract. Quorum default. */
