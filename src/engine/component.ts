@@ -19,9 +19,14 @@ export function accountsFor(broken: Component, missed: Component): boolean {
 
 const ipOfAddress = /^(?:[\d.]+|\[[\da-f:]+\])(?=:)/;
 
+/** The IP addresses among these hosts with a port. */
+export function keepIps(addresses: readonly string[]): string[] {
+	return addresses.flatMap(address => ipOfAddress.exec(address)?.[0] ?? []);
+}
+
 /** A member of etcd at each of its hosts with a port. For a peer URL with a name, the errors of its peers have the IP address. */
 export function listEtcdAt(addresses: readonly string[]): Component[] {
-	const ips = addresses.flatMap(address => ipOfAddress.exec(address)?.[0] ?? []);
+	const ips = keepIps(addresses);
 	const ports = addresses
 		.filter(address => !ipOfAddress.test(address))
 		.flatMap(address => /:\d+$/.exec(address)?.[0] ?? []);

@@ -3,7 +3,6 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { findingsFrom } from '../../engine/check.ts';
-import { listLinksOf } from '../../engine/component.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
@@ -21,6 +20,7 @@ import { nameWriter } from '../../logs/peers/member-names.ts';
 import { matchMessage, type LogReason } from '../../logs/reason.ts';
 import { isRetried } from '../../logs/rules/rule.ts';
 import { findingsAbout, findingsIn, isAboutPeers, joinLogs, lacksQuorum, symptoms } from '../../logs/log-findings.ts';
+import { relateRejection } from '../network/rejected-peers.ts';
 import { missServer } from './missed-server.ts';
 import { hasStopped, withEffectsOfExit } from './stopped-members.ts';
 
@@ -79,7 +79,7 @@ export default manualCause({
 						? 'workloads'
 						: layer,
 				...missServer(each, facts),
-				...relateRejection(each),
+				...relateRejection(each, all, facts),
 				isSymptom,
 				explains: [...findExplained(each, findings), ...findings.filter(finding => isRowOf(each.log, finding))],
 				followsFrom: candidate => {
@@ -216,18 +216,6 @@ function findExplained({ log, reason, rule, messages, isFatal }: ReasonInLog, fi
 function isRowOf({ pod }: LogDigest, { subject, pods = [] }: Finding): boolean {
 	const namespace = subject.kind === 'object' ? subject.namespace : undefined;
 	return pods.some(name => pod === (namespace === undefined ? name : `${namespace}/${name}`));
-}
-
-/** A member learns only that its certificate was rejected. The one that rejects it logs why, and loses its peers by that. */
-function relateRejection({ reason, log: { memberId } }: ReasonInLog): Pick<Proposed, 'breaks' | 'misses'> {
-	const handshakes = { program: 'etcd-peer-tls' };
-	if (reason.id === 'etcd-peer-certificate-rejected') {
-		return { misses: [handshakes] };
-	}
-	const isRejecting = /^rejected connection on peer endpoint: .*(?:x509|does not match|authentication failed)/.test(
-		reason.line,
-	);
-	return isRejecting ? { breaks: [handshakes, ...listLinksOf(memberId === undefined ? [] : [{ id: memberId }])] } : {};
 }
 
 function isSame(a: ReasonInLog, b: ReasonInLog): boolean {

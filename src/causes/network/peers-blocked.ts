@@ -19,6 +19,7 @@ import { findConnectionFaults, type ConnectionFault } from '../../model/connecti
 import type { Finding } from '../../model/finding.ts';
 import { outageSymptoms } from '../../model/symptom-checks.ts';
 import { aboutNode, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
+import { rejectsPeer } from './rejected-peers.ts';
 
 /** etcd counts a probe that fails as a slow round trip. */
 const symptoms: readonly CheckId[] = [...outageSymptoms, 'etcd/slow-peer-round-trip'];
@@ -97,9 +98,9 @@ function quoteRefusal([{ kind, connection }]: Faults, machines: readonly Machine
 		kind === 'certificate-refused' ? machines.find(({ name }) => name === connection.target)?.state : undefined;
 	const etcd = state && componentIn(state, 'etcd');
 	const error = (etcd ? presentLines(etcd, state) : [])
-		.filter(line => line.includes('rejected connection on peer'))
-		.map(line => String(parseLogLine(line)?.fields['error']))
-		.findLast(text => /x509|does not match|authentication failed/.test(text));
+		.filter(rejectsPeer)
+		.map(line => parseLogLine(line)?.fields['error'])
+		.findLast(text => typeof text === 'string');
 	return error === undefined ? [] : [t('etcd on {0} rejects a peer: {1}', nameTarget(connection), wholeMessage(error))];
 }
 

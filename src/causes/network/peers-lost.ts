@@ -1,10 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { listLinksOf } from '../../engine/component.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { manual } from '../../model/action.ts';
 import { currentGroups } from '../../logs/log-reasons.ts';
-import { nameWriter } from '../../logs/peers/member-names.ts';
+import { listOwnLinks, nameWriter } from '../../logs/peers/member-names.ts';
 import { ruleNamed } from '../../logs/rules/lookup.ts';
 import { findingsIn, joinLogs, symptoms } from '../../logs/log-findings.ts';
 import { hasStopped } from '../components/stopped-members.ts';
@@ -25,7 +24,6 @@ export default manualCause({
 			const isCurrent = currentGroups(log).some(({ line }) => ruleNamed(line)?.topic === 'no-leader');
 			if (lost && leaderless && isCurrent) {
 				const because = t('{0} has lost its peers and has no leader', nameWriter(log, facts));
-				const ownLinks = listLinksOf(log.memberId === undefined ? [] : [{ id: log.memberId }]);
 				yield {
 					because,
 					evidence: [leaderless.message],
@@ -38,7 +36,7 @@ export default manualCause({
 					],
 					impact: stateOf(facts)?.reads === 'work' ? 'redundancy' : 'outage',
 					breaks: [{ program: 'etcd' }],
-					misses: logs.some(hasStopped) ? [{ program: 'etcd' }] : ownLinks,
+					misses: logs.some(hasStopped) ? [{ program: 'etcd' }] : listOwnLinks(log),
 					sameFault: joinLogs('alone', log, { because, evidence: [leaderless.message] }),
 					span: { until: log.last },
 					explains: own,

@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { listLinksOf, type Component } from '../../engine/component.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { answersOf } from '../../model/reply.ts';
@@ -48,4 +49,9 @@ function findName(
 	const initial = logs.flatMap(({ initialCluster = '' }) => initialCluster.split(',')).filter(isOwn);
 	const names = listed.length > 0 ? listed.map(({ name }) => name) : initial.map(entry => entry.split('=')[0]);
 	return new Set(names).size === 1 && names[0] !== '' ? names[0] : undefined;
+}
+
+/** The connections of the member that wrote a log. Empty if its ID is not known for sure. */
+export function listOwnLinks({ memberId, hasSeveralWriters }: LogDigest): Component[] {
+	return listLinksOf(memberId === undefined || hasSeveralWriters ? [] : [{ id: memberId }]);
 }

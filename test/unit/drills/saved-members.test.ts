@@ -66,8 +66,35 @@ describe('The saved logs of several members', function () {
 		}
 	});
 
+	it('keep the cause of a member that another host rejects', async () => {
+		const causes = await findCauses('etcd-1-052', (name, text) =>
+			name === 'etcd-1.log' ? text.replaceAll('"remote-addr":"10.78.0.13:', '"remote-addr":"10.78.0.14:') : text,
+		);
+		const sentences = causes.map(({ because }) => because).join('; ');
+		assert.match(sentences, /etcd-3 rejects a certificate/);
+		assert.match(sentences, /reject the peer certificate of/);
+	});
+
+	it('have the fault that the probes show for a certificate', async () => {
+		const { report } = await replayEvidence(readDrill(keptFolder, 'etcd-1-052').evidence['endpoints']);
+		assert.equal(report.causes[0].fault, (await findCauses('etcd-1-052'))[0].fault);
+	});
+
+	it('have a fault for each known problem', async () => {
+		const [{ cause, fault }] = await findCauses('etcd-1-031');
+		assert.deepEqual([cause, fault], ['log/known-problem', 'no-leader']);
+	});
+
 	it('come before the errors of etcdctl', async () => {
 		assert.match((await findCauses('etcd-1-065'))[0].because, /^etcd-1 stopped/);
 		assert.equal((await findCauses('etcd-1-031'))[0].because, 'etcd has no leader');
 	});
+});
+
+describe('The saved log of a kubelet', () => {
+	it('has no open error about a pod whose failure the report shows', async () => {
+		const { report } = await replayEvidence(readDrill(keptFolder, 'kubeadm-1-001').evidence['saved']);
+		assert.match(report.causes[0].because, /^kube-controller-manager cannot read/);
+		assert.equal(report.anomalies, undefined);
+	}).timeout(60_000);
 });
