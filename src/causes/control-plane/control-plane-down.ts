@@ -34,6 +34,7 @@ export default manualCause({
 				action: [diagnoseHosts(t('Find the first part of the node that fails.'), [node])],
 				impact: 'redundancy',
 				isPointer: true,
+				misses: [{ program: 'kube-apiserver', node }],
 				reliesOn: { nodes: [node] },
 				explains: findings.filter(finding => aboutNode(finding, node)),
 			};
