@@ -11,6 +11,8 @@ export interface Attempt {
 	readonly hasSent: boolean;
 	/** The small request ended in a quarter of the time limit. */
 	readonly isPrompt: boolean;
+	/** curl was ended before its own time limit, as on a host that is slow to start it. */
+	readonly isCutShort: boolean;
 }
 
 interface Output {
@@ -27,7 +29,7 @@ interface Output {
 export function readAttempt(text: string | undefined, target: Target, limitMs: number): Attempt {
 	if (text === undefined) {
 		const detail = t('The test did not end in time.');
-		return { outcome: 'unknown', detail, address: undefined, hasSent: false, isPrompt: false };
+		return { outcome: 'unknown', detail, address: undefined, hasSent: false, isPrompt: false, isCutShort: true };
 	}
 	const exit = Number(/^exit=(\d+)/m.exec(text)?.[1]);
 	const [status = 0, connect = 0, total = Infinity] = /^result=(.*)/m.exec(text)?.[1]?.split(' ').map(Number) ?? [];
@@ -39,7 +41,8 @@ export function readAttempt(text: string | undefined, target: Target, limitMs: n
 	// A server is right to refuse a client without a certificate.
 	const outcome = found === 'certificate-refused' && target.credentials.cert === undefined ? 'closed' : found;
 	const address = [...text.matchAll(/Trying \[?([\da-f.:]+?)\]?(?::\d+)?\.\.\./g)].at(-1)?.[1];
-	return { outcome, detail: outcome === 'works' ? undefined : describeError(output), address, hasSent, isPrompt };
+	const detail = outcome === 'works' ? undefined : describeError(output);
+	return { outcome, detail, address, hasSent, isPrompt, isCutShort: exit === 124 };
 }
 
 function judgeReply({ text, exit, status, isPrompt }: Output, { service }: Target): ConnectionOutcome {
@@ -147,6 +150,6 @@ export function losesLargePackets(secure: Attempt, [small, large]: readonly Atte
 		secure.outcome === 'no-response' &&
 		small?.hasSent === true &&
 		small.isPrompt &&
-		(isOutgoing || (isFast && !secure.hasSent))
+		(isOutgoing || (isFast && !secure.hasSent && !secure.isCutShort))
 	);
 }

@@ -8,7 +8,7 @@ import { localShell } from '../../../src/host/node/shell.ts';
 import { testConnections } from '../../../src/host/node/test-connections.ts';
 import { connectScript } from '../../../src/host/connections/script.ts';
 import { HostFacts } from '../../../src/host/host-facts.ts';
-import { readAttempt } from '../../../src/host/connections/attempt.ts';
+import { losesLargePackets, readAttempt } from '../../../src/host/connections/attempt.ts';
 import { isLineOfProbe } from '../../../src/model/connections/probe-lines.ts';
 import { makePki } from '../../support/pki.ts';
 import { freePort } from '../../support/ports.ts';
@@ -101,6 +101,16 @@ describe('The test of a connection, with real curl and doubles of the servers', 
 			'no-response': await serve(() => undefined, pki.server),
 		};
 		assert.deepEqual(await test(...Object.values(urls).map(url => ({ url }))), Object.keys(urls));
+	});
+
+	it('blames the MTU for a handshake only if curl has waited for its whole time', () => {
+		const target = { service: 'etcd-peer', url: 'https://192.0.2.1:2380', credentials: {} };
+		const read = text => readAttempt(`* Connected to 192.0.2.1\n${text}`, target, 1500);
+		const plain = read('> GET\nresult=000 0.001 0.002\nexit=52');
+		assert.deepEqual(
+			['exit=28', 'exit=124'].map(end => losesLargePackets(read(end), [plain, plain], true)),
+			[true, false],
+		);
 	});
 
 	it('tries a failure again', async () => {
