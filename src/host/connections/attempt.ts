@@ -56,7 +56,9 @@ function judgeReply({ text, exit, status, isPrompt }: Output, { service }: Targe
 		return 'other-program';
 	}
 	if (exit === 28 || exit === 124) {
-		return isPrompt ? 'only-small' : 'no-response';
+		// If curl was cut short, the large request may have had no time at all.
+		const ofLarge = exit === 28 ? 'only-small' : 'unknown';
+		return isPrompt ? ofLarge : 'no-response';
 	}
 	return status === 400 || status >= 500 ? 'closed' : 'works';
 }
@@ -145,7 +147,7 @@ export function joinAttempts(first: Attempt, second: Attempt): Attempt {
  * reject a small request at once. `isFast`: the host has the CPU for a handshake.
  */
 export function losesLargePackets(secure: Attempt, [small, large]: readonly Attempt[], isFast: boolean): boolean {
-	const isOutgoing = large?.outcome === 'no-response';
+	const isOutgoing = large?.outcome === 'no-response' && !large.isCutShort;
 	return (
 		secure.outcome === 'no-response' &&
 		small?.hasSent === true &&

@@ -103,14 +103,17 @@ describe('The test of a connection, with real curl and doubles of the servers', 
 		assert.deepEqual(await test(...Object.values(urls).map(url => ({ url }))), Object.keys(urls));
 	});
 
-	it('blames the MTU for a handshake only if curl has waited for its whole time', () => {
+	it('blames the MTU only if curl has waited for its whole time', () => {
 		const target = { service: 'etcd-peer', url: 'https://192.0.2.1:2380', credentials: {} };
 		const read = text => readAttempt(`* Connected to 192.0.2.1\n${text}`, target, 1500);
 		const plain = read('> GET\nresult=000 0.001 0.002\nexit=52');
-		assert.deepEqual(
-			['exit=28', 'exit=124'].map(end => losesLargePackets(read(end), [plain, plain], true)),
-			[true, false],
-		);
+		const judge = end => ({
+			handshake: losesLargePackets(read(end), [plain, plain], true),
+			plainRequest: losesLargePackets(read('exit=28'), [plain, read(`> GET\n${end}`)], false),
+			secondRequest: read(`> GET\n"etcdserver"\nresult=200 0.001 0.02\n${end}`).outcome,
+		});
+		assert.deepEqual(judge('exit=28'), { handshake: true, plainRequest: true, secondRequest: 'only-small' });
+		assert.deepEqual(judge('exit=124'), { handshake: false, plainRequest: false, secondRequest: 'unknown' });
 	});
 
 	it('tries a failure again', async () => {
