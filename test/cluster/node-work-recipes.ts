@@ -23,7 +23,7 @@ export const workFaults: readonly WorkFault[] = [
 		isOnAllNodes: true,
 		isLive: true,
 		make: `expire_kubeconfig scheduler.conf; recreate_pod kube-scheduler
-			within 60 'logged kube-scheduler Unauthorized'; sleep 3; kubeadm certs renew scheduler.conf`,
+			within 60 'pgrep -x kube-scheduler && logged kube-scheduler Unauthorized'; sleep 5; kubeadm certs renew scheduler.conf`,
 		until: 'sleep 40',
 	},
 	// Reports of clusters that were set up in a shell with a proxy: kubeadm copies its variables into the manifests.
