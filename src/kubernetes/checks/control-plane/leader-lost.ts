@@ -38,18 +38,18 @@ export default check({
 			const duration = Math.min(numberOf(lease, 'spec', 'leaseDurationSeconds') ?? 15, longestSeconds) * 1000;
 			if (age === undefined || age > duration + graceSeconds * 1000) {
 				const holder = textOf(lease, 'spec', 'holderIdentity') ?? '';
-				yield problemWith(
-					lease,
-					age === undefined
-						? t('{0} has no leader.', lease.metadata.name)
-						: t(
-								'{0} has no leader: {1} last renewed its lease {2} ago.',
-								lease.metadata.name,
-								holder || '?',
-								formatDuration(age),
-							),
-				);
+				yield problemWith(lease, describeLoss(lease.metadata.name, holder, age));
 			}
 		}
 	},
 });
+
+function describeLoss(component: string, holder: string, age: number | undefined): string {
+	if (age === undefined) {
+		return t('{0} has no leader.', component);
+	}
+	// A leader that shuts down removes its name from the lease.
+	return holder === ''
+		? t('{0} has no leader: its lease was last renewed {1} ago.', component, formatDuration(age))
+		: t('{0} has no leader: {1} last renewed its lease {2} ago.', component, holder, formatDuration(age));
+}
