@@ -85,6 +85,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 			'permission',
 			'forbidden',
 			'etcd-data-permission',
+			'etcd-data-not-created',
 			'kubeadm-not-root',
 			'kubeadm-cluster-info-denied',
 			'kubectl-kubeconfig-denied',

@@ -20,7 +20,7 @@ import { byHand, run } from '../analysis/steps.ts';
 /** After a copy from another node or a manual renewal, a certificate can belong to another key or another CA. */
 export default hostCheck({
 	id: 'host/certificate-unusable',
-	title: 'Certificate does not match its key or CA',
+	title: 'Certificate is damaged, or does not match its key, CA or host',
 	remedy: 'Restore the certificate and its key from a backup, or issue new ones from the CA of the cluster.',
 	severity: 'warning',
 	layer: 'setup',

@@ -173,6 +173,14 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 		},
 		{ pattern: /another etcd process is (?:using|running)/, ...dataLocked },
 		{
+			id: 'etcd-data-not-created',
+			pattern: /cannot access data directory: mkdir ([^:]{1,300}): permission denied/,
+			target: 'file',
+			because: '{0} may not create its data directory {1}',
+			remedy:
+				'If this member had data before, check --data-dir and its mount first: in a new directory, etcd starts without its data. If the path is right, let the user of etcd enter each folder above it. Create the directory only for a new member.',
+		},
+		{
 			id: 'etcd-data-permission',
 			pattern:
 				/(?:cannot access data directory|error listing data dir|failed to list data directory).{0,300}(?:permission denied|but the permission is)/,
