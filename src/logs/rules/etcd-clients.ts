@@ -85,6 +85,7 @@ const learnerWaiting: Explanation = {
 	counts: 'if-lasting',
 	layer: 'etcd',
 	target: 'etcd-peer',
+	endedBy: /^promote member\b/,
 	because: 'a new etcd member is still a learner',
 	remedy: composed(
 		listMembers,
@@ -98,6 +99,7 @@ const changeRefused: Explanation = {
 	components: ['etcdctl', 'kubeadm', 'capi'],
 	layer: 'etcd',
 	target: 'etcd',
+	endedBy: /^(?:added|removed) member\b/,
 	because: 'etcd refuses to change its members while one of them is down',
 	remedy: composed('Run `quorum diagnose` to find that member, and repair it.', takeOut),
 };

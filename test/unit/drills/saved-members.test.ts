@@ -39,6 +39,34 @@ describe('The saved logs of several members', function () {
 		assert.match(first.because, /^etcd-5 has no quorum/);
 	});
 
+	it('blame a refused change of the members only until it succeeds', async () => {
+		const cases = [
+			['etcd-1-036', /.*"added member".*\n/g, /refuses to change its members/],
+			['kubeadm-4-022', /.*"promote member".*\n/g, /still a learner/],
+		] as const;
+		for (const [drill, success, refusal] of cases) {
+			const describeAll = async edit => (await findCauses(drill, edit)).map(({ because }) => because).join('\n');
+			assert.doesNotMatch(await describeAll(undefined), refusal);
+			assert.match(await describeAll((_name, text) => text.replace(success, '')), refusal);
+		}
+	});
+
+	it('do not blame the network for a new member that never started', async () => {
+		assert.deepEqual(
+			(await findCauses('etcd-1-036')).map(({ cause }) => cause),
+			['etcd/member-never-started'],
+		);
+	});
+
+	it('do not help a member that has lost its settings to start in a new directory', async () => {
+		for (const drill of ['etcd-1-072', 'etcd-2-006']) {
+			const [{ because, action }] = await findCauses(drill);
+			assert.match(because, /may not create its data directory default\.etcd$/);
+			assert.match(action, /check --data-dir and its mount first/);
+			assert.doesNotMatch(action, /owner/);
+		}
+	});
+
 	it('name the member, or else its file', async () => {
 		const alone = await findCauses('etcd-1-001', (name, text) => (name === 'etcd-3.log' ? text : undefined));
 		assert.match(alone[0].because, /^this member cannot read/);

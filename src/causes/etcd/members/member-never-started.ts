@@ -4,6 +4,7 @@ import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { attendanceOf, votersOf } from '../../../etcd/analysis/quorum.ts';
 import { outageSymptoms } from '../../../etcd/analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
+import { listLinksOf } from '../../../engine/component.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
 import type { ComponentSpec, Facts, Member } from '../../../model/facts.ts';
@@ -80,6 +81,7 @@ export default cause({
 					...(isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')]),
 				],
 				action: [...fix, ...(isLost ? undoByForce(listed, others, facts) : [removal])],
+				breaks: listLinksOf([listed]),
 				reliesOn: { silent: [{ memberId: id, endpoint: member.endpoint }] },
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['initial-cluster'], file),
