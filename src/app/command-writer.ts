@@ -14,6 +14,7 @@ import type { Installation } from '../procedures/installation.ts';
 import { withLead } from '../procedures/intent.ts';
 import { crictlOf } from '../procedures/target.ts';
 import { findDoubt } from '../procedures/vendor.ts';
+import { nameMembers } from './name-members.ts';
 import { nameSubject } from './name-subject.ts';
 import { nameVariables } from './nodes/flag-variables.ts';
 import { resolveDiagnoses } from './nodes/host-diagnoses.ts';
@@ -51,7 +52,9 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 				step => ({ ...siteOf(step, facts), ...(installation && { installation }) }),
 				stampOf(facts.now ?? 0),
 			);
-		const resolved = resolveDiagnoses(expand(), facts, access.apiServer).map(step => nameVariables(step, facts));
+		const resolved = resolveDiagnoses(expand(), facts, access.apiServer).map(step =>
+			nameVariables({ ...step, text: nameMembers(step.text, facts) }, facts),
+		);
 		return withLead(findDoubt(installationOf(facts), expand), preparePlans(resolved, facts));
 	};
 	const set = facts.etcdAccess?.statefulSet;
@@ -68,7 +71,7 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 		prepareRemedy(finding) {
 			const { remedy, subject } = finding;
 			const prepared = prepareRemedy(remedy, subject.kind === 'member' ? subject.id : undefined, facts);
-			return nameSubject(prepared, finding, writer.kubectl);
+			return nameSubject(nameMembers(prepared, facts), finding, writer.kubectl);
 		},
 	};
 }

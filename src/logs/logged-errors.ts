@@ -99,11 +99,6 @@ export function withoutFields(text: string): string {
 	return text.replace(/ [\w-]{1,40}=".*/s, '');
 }
 
-/** Without the fields that say only which code wrote the line. */
-export function withoutLoggerFields(text: string): string {
-	return text.replace(/ (?:logger|reflector|round-tripper-name)="[^"]{0,200}"/g, '');
-}
-
 /** Whether a later line shows a success. */
 function isOver({ match, message, index }: Entry, messages: readonly LogMessage[]): boolean {
 	const rule = match?.rule;

@@ -190,12 +190,14 @@ function reasonOf(
 	line: string,
 	program: string | undefined,
 ): KeyedReason {
-	const [steps, stepsOnHost] = [stepsOf(remedy), stepsOf(remedyOnHost)];
+	const [steps, stepsOnHost] = [stepsOf(remedy, line), stepsOf(remedyOnHost, line)];
 	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps, stepsOnHost, isSymptom };
 }
 
-function stepsOf(remedy: Remedy): LogReason['steps'] {
-	return at => stepsWithDoubt(remedy, at);
+function stepsOf(remedy: Remedy, line: string): LogReason['steps'] {
+	const nameFile = (placeholder: string): string => /\bpath="(\/[\w./-]+)"/.exec(line)?.[1] ?? placeholder;
+	return at =>
+		stepsWithDoubt(remedy, at).map(step => ({ ...step, text: step.text.replace(/(?<=quorum lint )FILE/, nameFile) }));
 }
 
 /** The layer of the configuration of a program. */

@@ -1,12 +1,20 @@
+import { hostOf, isLoopback } from '../base/hosts.ts';
 import { t } from '../base/localize.ts';
 import { manual, onHost, type ManualStep } from '../model/action.ts';
 import { procedure } from './procedure.ts';
 import { askVendor, openShiftChapter, talosRecovery } from './vendor.ts';
 
+/** A hosts file for the members at these URLs. It has placeholders unless they show several hosts. */
+export function formatHostsFile(urls: readonly string[]): string {
+	const known = [...new Set(urls.filter(url => !isLoopback(url)).map(hostOf))].filter(host => /^[\w.:-]+$/.test(host));
+	const hosts = known.length > 1 ? known : ['HOST-1', 'HOST-2'];
+	return `[${hosts.map(host => `{"host": "${host}"}`).join(', ')}]`;
+}
+
 function assess(): ManualStep[] {
 	const text = t(
 		'List the hosts of all members in hosts.json, as in `{0}`. This command changes nothing, and shows the ways to recover.',
-		'[{"host": "HOST-1"}, {"host": "HOST-2"}]',
+		formatHostsFile([]),
 	);
 	return [manual(text, { calls: [onHost('quorum', 'recover', 'assess', '--hosts', 'hosts.json')] })];
 }

@@ -1,5 +1,4 @@
 import { t } from '../../base/localize.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed, Variant } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
@@ -13,6 +12,7 @@ import { firstSentence } from '../../host/reasons/explain-file.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { nameFault } from '../../logs/fault-names.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import { manual, type ManualStep, type Step } from '../../model/action.ts';
 import type { Impact } from '../../model/cause.ts';
 import type { CheckId } from '../../model/check-ids.ts';
@@ -121,7 +121,7 @@ function explainMember(
 		variant: { ...etcdExits(), ...nameFault(reason) },
 		breaks: [{ program: component, node }],
 		because: reason.because,
-		evidence: [t('Log of {0}: {1}', pod, wholeMessage(reason.line))],
+		evidence: [t('Log of {0}: {1}', pod, quoteLine(reason.line))],
 		impact: impactOf(stopped, facts),
 		action: replacement(reason, member, facts) ?? withVote(reason.steps(installationOf(facts)), stopped, facts),
 		anchor: { kind: 'flag', component, flags: [reason.flag ?? 'data-dir'], member },

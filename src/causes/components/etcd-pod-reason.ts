@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { explainError, explainLog, type LogReason } from '../../logs/explain.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { conditionOf, textOf, type StatefulSetEtcd } from '../../model/kubernetes.ts';
@@ -120,7 +121,7 @@ function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: P
 		const needsRecovery = reason.needsReplacement === true || recoveryReasons.includes(reason.id);
 		return {
 			because: reason.because,
-			evidence: [t('Log of {0}: {1}', member.pod, wholeMessage(reason.line))],
+			evidence: [t('Log of {0}: {1}', member.pod, quoteLine(reason.line))],
 			action: needsRecovery ? [manual(noPlanText())] : [...correct(reason, set, readLog), ...replaceSteps(down, set)],
 		};
 	}

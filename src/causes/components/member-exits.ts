@@ -15,11 +15,11 @@ import type { FoundReason } from '../../logs/find-reasons.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { groupsWith, reasonsOf } from '../../logs/log-reasons.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
-import { withoutLoggerFields } from '../../logs/logged-errors.ts';
 import { nameWriter } from '../../logs/peers/member-names.ts';
 import { matchMessage, type LogReason } from '../../logs/reason.ts';
 import { isRetried } from '../../logs/rules/rule.ts';
 import { findingsAbout, findingsIn, isAboutPeers, joinLogs, lacksQuorum, symptoms } from '../../logs/log-findings.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import { relateRejection } from '../network/rejected-peers.ts';
 import { missServer } from './missed-server.ts';
 import { hasStopped, withEffectsOfExit } from './stopped-members.ts';
@@ -66,7 +66,7 @@ export default manualCause({
 				variant: { ...nameFault(each.reason) },
 				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [
-					`${source}${wholeMessage(withoutLoggerFields(line), each.log.program === undefined ? maxForeignLength : undefined)}`,
+					`${source}${quoteLine(line, each.log.program === undefined ? maxForeignLength : undefined)}`,
 					...quoteEnd(each),
 				],
 				action: steps(at),

@@ -5,6 +5,7 @@ import type { Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { explainError, type LogReason } from '../../logs/explain.ts';
 import { reasonsOf } from '../../logs/log-reasons.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -175,7 +176,7 @@ function ofFailing(
 	return all.slice(0, 1).map(({ pod, reason, warning, error: own }) => {
 		const scope = { impact: 'workloads', layer: isOfControlPlane(pod) ? 'controllers' : 'workloads' } as const;
 		if (reason) {
-			const evidence = [t('{0}: {1}', shortName(pod), wholeMessage(reason.line))];
+			const evidence = [t('{0}: {1}', shortName(pod), quoteLine(reason.line))];
 			return {
 				...scope,
 				because: reason.because,

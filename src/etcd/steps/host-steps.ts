@@ -2,7 +2,7 @@ import { hostOf as hostOfUrl, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type ManualStep, type Step, type StepMember } from '../../model/action.ts';
 import { diagnoseCall } from '../../procedures/diagnose-node.ts';
-import { recover } from '../../procedures/recover.ts';
+import { formatHostsFile, recover } from '../../procedures/recover.ts';
 import { unknownInstallation } from '../../procedures/installation.ts';
 import { hostOf, names } from './steps.ts';
 
@@ -41,13 +41,9 @@ export function findWhyDown(members: readonly StepMember[], isStopped = true): M
 
 /** The last step without quorum, for members that cannot be started again. */
 export function recoverIfGone(endpoints: readonly string[] = []): ManualStep {
-	const known = [...new Set(endpoints.filter(url => !isLoopback(url)).map(hostOfUrl))].filter(host =>
-		/^[\w.:-]+$/.test(host),
-	);
-	const hosts = known.length > 1 ? known : ['HOST-1', 'HOST-2'];
 	const text = t(
 		'Only if members are gone for good, so that quorum cannot return: list the hosts of all members in hosts.json, as in `{0}`. This command changes nothing, and shows the ways to recover.',
-		`[${hosts.map(host => `{"host": "${host}"}`).join(', ')}]`,
+		formatHostsFile(endpoints),
 	);
 	const lead = t('Do this only if members are gone for good, so that quorum cannot return.');
 	return manual(text, { calls: recover(unknownInstallation)[0]?.calls, intent: { to: 'recover', lead } });

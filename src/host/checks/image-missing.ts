@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
 import type { LogReason } from '../../logs/explain.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { conditionOf } from '../analysis/condition.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
@@ -55,7 +55,7 @@ function missing(
 	return {
 		message: t('The image {0} is not on {1}.', image, name),
 		because: pull?.because ?? t('the image {0} is not on the node', image),
-		evidence: pull ? [wholeMessage(pull.line)] : [],
+		evidence: pull ? [quoteLine(pull.line)] : [],
 		// Of the files of containerd, the last one wins.
 		place: owner && placeIn(owner, { ...state, files: state.files.toReversed() }, image),
 		// Otherwise, the pull may be in progress, or was never tried.

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import { findConnectionFaults, type ConnectionFault } from '../../model/connections/faults.ts';
 import type { HostReply } from '../../model/host.ts';
@@ -46,7 +46,7 @@ export function explainClosed(faults: Faults, all: readonly Machine[]): Partial<
 		return {};
 	}
 	const [error] = faults.flatMap(each => findHandshakeError(each, all) ?? []);
-	const evidence = error ? [wholeMessage(error.line)] : [];
+	const evidence = error ? [quoteLine(error.line)] : [];
 	if (!lacksCertificate(first)) {
 		return error?.reason
 			? { because: error.reason.because, evidence, steps: error.reason.steps(installationOf({ hosts: all })) }

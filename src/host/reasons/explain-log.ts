@@ -1,10 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { nameFault } from '../../logs/fault-names.ts';
-import { withoutLoggerFields } from '../../logs/logged-errors.ts';
 import { askForWholeLines, isCutLine } from '../../logs/records/cut-lines.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import type { Step } from '../../model/action.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { needsOf } from '../analysis/condition.ts';
@@ -38,7 +37,7 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		key: identifyReason(reason, one.component),
 		layer: reason.layer,
 		because: reason.because,
-		evidence: [wholeMessage(withoutLoggerFields(reason.line))],
+		evidence: [quoteLine(reason.line)],
 		location: locateOn(machine, findPlace(reason, one, machine)),
 		needsReplacement,
 		steps: needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine),
@@ -48,10 +47,9 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 /** A rule knows only its line. The host also shows its files. */
 function fillPlaceholders(text: string, reason: LogReason, one: HostComponent, machine: Machine): string {
 	const file = machine.state.files.find(({ path }) => reason.line.includes(path)) ?? findPlace(reason, one, machine);
-	const logged = /\bpath="(\/[\w./-]+)"/.exec(reason.line)?.[1];
 	const certificate = reason.line.includes('peer endpoint') ? one.flags['peer-cert-file'] : undefined;
 	return text
-		.replace(/(?<=quorum lint )FILE/, word => shellCommand([file?.path ?? reason.path ?? logged ?? word]))
+		.replace(/(?<=quorum lint )FILE/, word => shellCommand([file?.path ?? reason.path ?? word]))
 		.replace(/(?<=-text -in )FILE/, word => shellCommand([certificate ?? word]));
 }
 
@@ -77,7 +75,7 @@ function explainProxy(reason: LogReason, one: HostComponent, machine: Machine): 
 		key: [one.component, 'peer-proxy'],
 		layer: 'setup',
 		because: t('most likely, the proxy in {0} refuses the connections of etcd to its peers', place.text),
-		evidence: [wholeMessage(reason.line), t('etcd logs this for any response 403, also for that of a proxy.')],
+		evidence: [quoteLine(reason.line), t('etcd logs this for any response 403, also for that of a proxy.')],
 		location: locateOn(machine, place),
 		steps: [byHand(machine, fix), ...startAgain(one, machine)],
 	};

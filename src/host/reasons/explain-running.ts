@@ -1,9 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { formatRoughly } from '../../base/rough-duration.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
 import { describeDenial, readDenial, restoreRole } from '../../logs/denial.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { findMatchingWarning } from '../../logs/start-failure.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { kubeconfigOf } from '../analysis/certificates.ts';
@@ -106,7 +106,7 @@ function explainIdle(
 }
 
 function quoteOngoing(error: OngoingError, one: HostComponent, machine: Machine): Omit<Reason, 'id' | 'title'> {
-	const line = wholeMessage(error.line);
+	const line = quoteLine(error.line);
 	const because = t('{0} keeps logging this error: {1}', one.component, line.replace(/\.$/, ''));
 	const evidence = describeError(error, one, machine).filter(sentence => sentence !== line);
 	return { ...quoteError(because, error.line, one, machine), evidence };
@@ -123,7 +123,7 @@ function describeError(
 		...(first === undefined
 			? []
 			: [t('{0} on {1} has logged the error at least {2} times in {3}.', one.component, name, count, span)]),
-		wholeMessage(line),
+		quoteLine(line),
 		...(path === undefined ? [] : [t('Its kubeconfig is {0}.', path)]),
 	];
 }

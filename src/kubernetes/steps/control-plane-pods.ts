@@ -1,11 +1,11 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed, Variant } from '../../engine/candidate.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { identifyReason } from '../../host/analysis/same-reason.ts';
 import { nameHost } from '../../host/reasons/join-steps.ts';
 import { nameFault } from '../../logs/fault-names.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import type { ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -99,7 +99,7 @@ function describeFailures(alike: readonly PodFailure[], idle: readonly string[],
 			: (describeIdleControllers(stopped) ?? t('{0} on {1} does not work', what, where)),
 		impact: hasApiServer ? 'api-server' : stopped.length > 0 ? 'workloads' : 'redundancy',
 		evidence: [
-			...alike.slice(0, 1).map(({ pod, reason }) => t('Pod {0}: {1}', pod, wholeMessage(reason.line))),
+			...alike.slice(0, 1).map(({ pod, reason }) => t('Pod {0}: {1}', pod, quoteLine(reason.line))),
 			...(alike.length > 1 ? [t('These pods fail in the same way: {0}.', alike.map(({ pod }) => pod).join(', '))] : []),
 		],
 		action: [

@@ -4,6 +4,7 @@ import { machinesOf } from '../../host/analysis/machine.ts';
 import { digestOwnLog } from '../../logs/explain.ts';
 import { standardInput } from '../../logs/log-name.ts';
 import { reasonsOf } from '../../logs/log-reasons.ts';
+import { quoteLine } from '../../logs/quote-line.ts';
 import type { FoundCause } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findingKey, locateLine, type Finding } from '../../model/finding.ts';
@@ -89,7 +90,7 @@ function findReason({ evidence }: FoundCause, own: readonly Finding[], logs: rea
 	for (const log of logs.filter(({ document }) => documents.has(document))) {
 		for (const { reason, messages } of reasonsOf(log)) {
 			const message = messages.findLast(({ text }) => text.includes(reason.line)) ?? messages.at(-1);
-			if (message && evidence.some(each => each.includes(wholeMessage(reason.line).slice(0, headLength)))) {
+			if (message && evidence.some(each => each.includes(quoteLine(reason.line).slice(0, headLength)))) {
 				return { file: log.document, line: message.lineNumber };
 			}
 		}

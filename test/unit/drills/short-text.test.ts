@@ -36,3 +36,26 @@ describe('The text of a report that would not fit a screen', function () {
 		assert.doesNotMatch(await print('kubeadm-2-013', 'saved'), /kube-controller-manager\.log do not count/);
 	});
 });
+
+describe('The words of a report', function () {
+	this.timeout(60_000);
+
+	it('quote a line without the fields of its logger, from a pod as from a file', async () => {
+		assert.match(await print('kubeadm-8-007', 'kubeconfig'), /StatefulSet: Unauthorized type=/);
+		assert.match(await print('etcd-1-052', 'saved'), /remote-addr="10\.78\.0\.12:46404" saved\/etcd-3\.log:300/);
+	});
+
+	it('name the file to check if the log does', async () => {
+		assert.match(
+			await print('kubeadm-2-000', 'saved'),
+			/`quorum lint \/etc\/kubernetes\/manifests\/kube-apiserver\.yaml`/,
+		);
+	});
+
+	it('name the members of a saved list', async () => {
+		assert.match(
+			await print('etcd-1-036', 'saved'),
+			/`quorum diagnose --endpoints (?:http:\/\/10\.78\.0\.1\d:2379[,`]){3}/,
+		);
+	});
+});

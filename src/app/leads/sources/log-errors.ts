@@ -1,7 +1,7 @@
 import { layerOf } from '../../../host/analysis/machine.ts';
 import { listRunningLogs } from '../../../kubernetes/analysis/components/running-logs.ts';
 import { controlPlanePods } from '../../../kubernetes/analysis/pods.ts';
-import { withoutLoggerFields } from '../../../logs/logged-errors.ts';
+import { withoutLoggerFields } from '../../../logs/quote-line.ts';
 import { isNormalError, nameKind } from '../../../logs/normal/normal-errors.ts';
 import { findRecurringErrors } from '../../../logs/recurring-errors.ts';
 import type { Facts } from '../../../model/facts.ts';

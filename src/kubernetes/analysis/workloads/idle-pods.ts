@@ -6,6 +6,7 @@ import { explainRefusedProbe } from '../../../host/analysis/probe-failure.ts';
 import { findNamedFlag } from '../../../host/reasons/explain-log.ts';
 import { describeDenial, readDenial, restoreRole } from '../../../logs/denial.ts';
 import type { LogExplanation, LogReason } from '../../../logs/explain.ts';
+import { quoteLine } from '../../../logs/quote-line.ts';
 import { manual } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
@@ -62,7 +63,7 @@ function explainIdlePod(
 	if (known || !error || !isAboutDuty(error.line)) {
 		return known?.isSymptom ? undefined : known;
 	}
-	const because = t('{0} keeps logging this error: {1}', component, wholeMessage(error.line).replace(/\.$/, ''));
+	const because = t('{0} keeps logging this error: {1}', component, quoteLine(error.line).replace(/\.$/, ''));
 	return { ...quote(because, error.line), flag: findNamedFlag(error.line, flags) };
 }
 
