@@ -8,7 +8,7 @@ import { cacheDir, node24, root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
-import { rowOf, webviewOf, withoutTimedChecks } from './workbench.ts';
+import { rowOf, waitForLens, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 const MiB = 1024 * 1024;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -98,6 +98,7 @@ describe('The demo of `npm start` @release', function () {
 			.first()
 			.click();
 		await page.locator('.monaco-editor .squiggly-warning').first().waitFor();
+		await waitForLens(window, 'Diagnose this cluster');
 		await page.locator('.view-line').getByText('--quota-backend-bytes').hover();
 		await page.locator('.monaco-hover', { hasText: /cp-2 .* of its space quota/ }).waitFor();
 		await window.screenshot('demo-marker');

@@ -14,6 +14,7 @@ import {
 	openView,
 	rowOf,
 	startWindow,
+	waitForLens,
 	webviewOf,
 	widenSideBar,
 	withoutTimedChecks,
@@ -97,6 +98,7 @@ describe('A window with a faulty cluster', () => {
 	});
 
 	it('offers the actions of a finding in its hover', async () => {
+		await waitForLens(window, 'Diagnose this cluster');
 		await window.runCommand('Show or Focus Hover');
 		await window.page.locator('.monaco-hover a', { hasText: 'Free Space…' }).first().waitFor();
 		await window.screenshot('hover-actions');

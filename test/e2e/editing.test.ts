@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { makePki } from '../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openFile, openLightbulb, startWindow } from './workbench.ts';
+import { openFile, openLightbulb, startWindow, waitForLens } from './workbench.ts';
 
 const kubeadm = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -89,6 +89,7 @@ describe('A window with etcd and kubeadm files', function () {
 	it('shows inlay hints for numbers, and descriptions of fields on hover', async () => {
 		const { page } = window;
 		await open('kubeadm.yaml');
+		await waitForLens(window, 'Preview Control Plane');
 		for (const hint of ['8 GiB', '10 × heartbeat', '10 years']) {
 			await page.locator('.view-line', { hasText: hint }).waitFor({ timeout: 60_000 });
 		}

@@ -222,3 +222,11 @@ export async function showChecks({ page }: BrowserWindow): Promise<void> {
 	await page.locator('.context-view .action-label', { hasText: 'Show or Hide Checks' }).hover();
 	await page.keyboard.press('Enter');
 }
+
+/** A lens moves or scrolls the lines when it arrives, also from outside the view, and VS Code then closes its hover. */
+export async function waitForLens({ page }: BrowserWindow, title: string): Promise<void> {
+	await page
+		.locator('.codelens-decoration', { hasText: title })
+		.first()
+		.waitFor({ state: 'attached', timeout: 60_000 });
+}

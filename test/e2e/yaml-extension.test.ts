@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../../scripts/setup/paths.mjs';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openFile, packageDouble, startWindow } from './workbench.ts';
+import { openFile, packageDouble, startWindow, waitForLens } from './workbench.ts';
 
 const kubeadm = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -39,6 +39,7 @@ describe('A window with a double of the YAML extension', function () {
 	/** The hover of `podSubnet`, and the completions for `imageRepository` on the last line. */
 	async function hoverAndCompletions() {
 		const { page } = window;
+		await waitForLens(window, 'Preview Control Plane');
 		await page
 			.locator('.view-line span', { hasText: /^podSubnet$/ })
 			.last()
