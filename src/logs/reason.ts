@@ -5,6 +5,7 @@ import type { Layer } from '../model/layer.ts';
 import type { Installation } from '../procedures/installation.ts';
 import { stepsWithDoubt, type Remedy } from '../procedures/remedy.ts';
 import { chainMeaning, fillReason, fillRemedy, type Meaning } from './chain-reasons.ts';
+import { warnOfEmptyStart } from './empty-start.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
 import { findChainLayer, isAboutControlPlanePod, isOfRuntime } from './error-layer.ts';
 import { unknownContainer } from './programs.ts';
@@ -197,7 +198,10 @@ function reasonOf(
 function stepsOf(remedy: Remedy, line: string): LogReason['steps'] {
 	const nameFile = (placeholder: string): string => /\bpath="(\/[\w./-]+)"/.exec(line)?.[1] ?? placeholder;
 	return at =>
-		stepsWithDoubt(remedy, at).map(step => ({ ...step, text: step.text.replace(/(?<=quorum lint )FILE/, nameFile) }));
+		warnOfEmptyStart(line, stepsWithDoubt(remedy, at)).map(step => ({
+			...step,
+			text: step.text.replace(/(?<=quorum lint )FILE/, nameFile),
+		}));
 }
 
 /** The layer of the configuration of a program. */

@@ -10,6 +10,7 @@ import { nameWriter } from '../../logs/peers/member-names.ts';
 import { ownLayerOf } from '../../logs/reason.ts';
 import { askForWholeLines, isCutLine } from '../../logs/records/cut-lines.ts';
 import { findingsIn, joinLogs } from '../../logs/log-findings.ts';
+import { warnOfEmptyStart } from '../../logs/empty-start.ts';
 import { withEffectsOfExit } from './stopped-members.ts';
 
 /** What a program adds before the error that stopped it. */
@@ -51,7 +52,7 @@ export default manualCause({
 						wholeMessage(withoutWrappers(text)).replace(/\.$/, ''),
 					),
 					evidence: [text],
-					action: [manual(isCutLine(text) ? askForWholeLines() : own[0].remedy)],
+					action: warnOfEmptyStart(text, [manual(isCutLine(text) ? askForWholeLines() : own[0].remedy)]),
 					impact: 'redundancy',
 					layer: ownLayerOf(log.program),
 					explains: own,

@@ -4,6 +4,7 @@ import type { LogReason } from '../../logs/explain.ts';
 import { nameFault } from '../../logs/fault-names.ts';
 import { askForWholeLines, isCutLine } from '../../logs/records/cut-lines.ts';
 import { quoteLine } from '../../logs/quote-line.ts';
+import { warnOfEmptyStart } from '../../logs/empty-start.ts';
 import type { Step } from '../../model/action.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { needsOf } from '../analysis/condition.ts';
@@ -155,6 +156,6 @@ export function quoteError(
 		location: locateOn(machine, flag === undefined ? undefined : placeOfFlag(one, machine.state, flag)),
 		steps: isCutLine(error)
 			? [byHand(machine, askForWholeLines())]
-			: [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)],
+			: warnOfEmptyStart(error, [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)]),
 	};
 }

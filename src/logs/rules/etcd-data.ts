@@ -178,7 +178,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			target: 'file',
 			because: '{0} may not create its data directory {1}',
 			remedy:
-				'If this member had data before, check --data-dir and its mount first: in a new directory, etcd starts without its data. If the path is right, let the user of etcd enter each folder above it. Create the directory only for a new member.',
+				'If the path is right, let the user of etcd enter each folder above it. Create the directory only for a new member.',
 		},
 		{
 			id: 'etcd-data-permission',

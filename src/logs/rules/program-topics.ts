@@ -9,7 +9,7 @@ export const programTopics = [
 		id: 'log/start-refused',
 		title: 'Process did not start because of its configuration',
 		because: '{0} does not start with its configuration',
-		remedy: 'Fix the setting that is named in the log line.',
+		remedy: 'Fix what the error says.',
 		// K3s and RKE2 keep these files in the data directory of etcd.
 		isHarmless: (_log, { details }) =>
 			details.length > 0 &&
