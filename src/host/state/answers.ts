@@ -84,7 +84,8 @@ export function healthAt(facts: HostFacts, url: string): LocalHealth | undefined
 	if (status > 0) {
 		return { url, outcome: status >= 500 ? 'failing' : 'error', detail };
 	}
-	if (/^exit=(?:28|124|143)$/m.test(text)) {
+	// A client that overruns its own limit is ended with the script, before anything is printed.
+	if (/^exit=(?:28|124|143)$/m.test(text) || text === '') {
 		return { url, outcome: 'timeout', detail };
 	}
 	return { url, outcome: /^exit=7$|refused/m.test(text) ? 'refused' : 'error', detail };

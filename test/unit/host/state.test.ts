@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { HostFacts } from '../../../src/host/host-facts.ts';
@@ -109,6 +109,17 @@ describe('the components of a host', () => {
 			urls.map(() => 'timeout'),
 		);
 		assert.ok(Date.now() - start < 5000);
+	});
+
+	it('takes a probe that is ended before its client gives up for a timeout', () => {
+		// A double of a curl that overruns its own limit, as on a busy host.
+		chmodSync(write('curl', '#!/bin/sh\nexec sleep 30\n'), 0o755);
+		const url = 'http://127.0.0.1:1/readyz';
+		const output = execFileSync('sh', ['-c', stateScript, 'sh', stateAnswerScript, '1', `health ${url}`], {
+			env: { PATH: `${folder}:${process.env.PATH}` },
+			encoding: 'utf8',
+		});
+		assert.deepEqual(healthAt(new HostFacts(output), url), { url, outcome: 'timeout', detail: '' });
 	});
 
 	it('does not open a pipe that is named like a file', async () => {
