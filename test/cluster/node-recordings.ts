@@ -12,7 +12,8 @@ const archive = join(import.meta.dirname, '..', 'recordings', 'lab', 'nodes.json
 /** Facts of the cluster that are large and say nothing about a node. */
 const dropped = /metrics|roles$|roleBindings$|^serviceAccounts$/i;
 const logLines = 80;
-const loggedOnce = /Pod admission denied/;
+/** The kubelet logs these once for each attempt, and the attempts are counted. */
+const loggedOnce = /Pod admission denied|Error syncing pod/;
 
 /** The text of each recording, by the name of its fault. */
 export const readNodeRecordings = (): Record<string, string> =>
