@@ -191,14 +191,15 @@ function reasonOf(
 	line: string,
 	program: string | undefined,
 ): KeyedReason {
-	const [steps, stepsOnHost] = [stepsOf(remedy, line), stepsOf(remedyOnHost, line)];
+	const steps: LogReason['steps'] = at => warnOfEmptyStart(line, stepsOf(remedy, line)(at));
+	const stepsOnHost = stepsOf(remedyOnHost, line);
 	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps, stepsOnHost, isSymptom };
 }
 
 function stepsOf(remedy: Remedy, line: string): LogReason['steps'] {
 	const nameFile = (placeholder: string): string => /\bpath="(\/[\w./-]+)"/.exec(line)?.[1] ?? placeholder;
 	return at =>
-		warnOfEmptyStart(line, stepsWithDoubt(remedy, at)).map(step => ({
+		stepsWithDoubt(remedy, at).map(step => ({
 			...step,
 			text: step.text.replace(/(?<=quorum lint )FILE/, nameFile),
 		}));

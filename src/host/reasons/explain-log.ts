@@ -28,10 +28,11 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		text: fillPlaceholders(step.text, reason, one, machine),
 		host: step.host ?? machine.name,
 	}));
-	const steps =
+	const cure =
 		own.length > 0
 			? [...own, ...changeOwner(reason, one, machine)]
 			: [readLog(one, machine, t('Fix what the error says.'))];
+	const steps = warnOnHost(reason.line, cure, machine);
 	return {
 		...componentFails(),
 		...nameFault(reason),
@@ -43,6 +44,10 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		needsReplacement,
 		steps: needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine),
 	};
+}
+
+function warnOnHost(error: string, steps: readonly Step[], { state }: Machine): Step[] {
+	return warnOfEmptyStart(error, steps, state.etcdData?.databaseBytes !== undefined);
 }
 
 /** A rule knows only its line. The host also shows its files. */
@@ -156,6 +161,6 @@ export function quoteError(
 		location: locateOn(machine, flag === undefined ? undefined : placeOfFlag(one, machine.state, flag)),
 		steps: isCutLine(error)
 			? [byHand(machine, askForWholeLines())]
-			: warnOfEmptyStart(error, [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)]),
+			: warnOnHost(error, [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)], machine),
 	};
 }

@@ -4,11 +4,11 @@ import { remedies } from './remedies.ts';
 import type { Topic } from './topic.ts';
 
 export const programTopics = [
-	/** etcd does not start until the setting is corrected. */
+	/** The error can be that of a setting, a file or the disk. */
 	{
 		id: 'log/start-refused',
-		title: 'Process did not start because of its configuration',
-		because: '{0} does not start with its configuration',
+		title: 'Process failed to start',
+		because: '{0} fails to start',
 		remedy: 'Fix what the error says.',
 		// K3s and RKE2 keep these files in the data directory of etcd.
 		isHarmless: (_log, { details }) =>

@@ -735,6 +735,25 @@ describe('What the cluster and a log say about a host', () => {
 		assert.doesNotMatch(action, /move it back/);
 	});
 
+	for (const error of ['permission denied', 'stale file handle']) {
+		it(`warns of an empty start unless the host shows the database that etcd uses: ${error}`, async () => {
+			const advise = async (call: string, isDataRead: boolean) => {
+				const { action } = await replay((state, facts) => {
+					end(state, 'etcd', 'kube-apiserver');
+					silence(facts, 'cp3');
+					const lines = [`panic: cannot access data directory: ${call}: ${error}`];
+					Object.assign(found(part(state, 'etcd').log), { lines, writtenAt: state.now });
+					if (!isDataRead) delete state.etcdData;
+				});
+				assert.match(action, /the user of etcd|Fix what the error says/);
+				return action;
+			};
+			assert.match(await advise('open /var/lib/etcd/.touch', false), /starts without its data/);
+			assert.match(await advise('mkdir default.etcd', true), /starts without its data/);
+			assert.doesNotMatch(await advise('open /var/lib/etcd/.touch', true), /without its data/);
+		});
+	}
+
 	it('looks for the data of a member with an empty folder before it is replaced', async () => {
 		const { summary, action } = await replay((state, facts) => {
 			end(state, 'etcd', 'kube-apiserver');
