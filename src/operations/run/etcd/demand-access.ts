@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
+import { sleep } from '../../../base/node/wait.ts';
 import { isIdentified, type Access } from '../../../net/access.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { MemberClient } from '../../../etcd/client/member-client.ts';
@@ -9,6 +10,7 @@ import type { RequestFailure, Status } from '../../../model/facts.ts';
 import type { Condition, EtcdCondition, Plan } from '../../plan.ts';
 
 const timeoutMs = 5000;
+const retryPausesMs = [200, 500];
 
 /**
  * Checks that a plan that stops etcd can connect to it afterward. Throws if credentials are missing or rejected. For a new
@@ -39,7 +41,7 @@ export async function demandAccess(
 	const answers = await Promise.all(
 		[...urls, ...(demandsNoLeader ? urlsOf(true) : [])].map(async url => ({
 			url,
-			answer: await answerOf(new MemberClient(url, access, { timeoutMs, signal })),
+			answer: await askMember(url, access, signal),
 		})),
 	);
 	const led = answers.find(
@@ -54,8 +56,9 @@ export async function demandAccess(
 	assertCredentials(urls, failures, needs, access, isNew);
 	// A host on which etcd is stopped refuses the connection, which proves the network path.
 	const closed = failures.find(
-		({ url, stage, message }) =>
-			stage === 'dns' || (stage === 'tcp' && (!message.includes('ECONNREFUSED') || needs?.running.includes(url))),
+		failure =>
+			failure.stage === 'dns' ||
+			(failure.stage === 'tcp' && (!isRefused(failure) || needs?.running.includes(failure.url))),
 	);
 	if (isNew && closed) {
 		throw new ExpectedError(
@@ -136,6 +139,34 @@ function etcdConditionsOf(condition: Condition): readonly EtcdCondition[] {
 		return condition.conditions.flatMap(etcdConditionsOf);
 	}
 	return condition.kind === 'etcd' ? [condition] : [];
+}
+
+function isRefused({ stage, message }: RequestFailure): boolean {
+	return stage === 'tcp' && message.includes('ECONNREFUSED');
+}
+
+/**
+ * etcd opens its port before it reads its data, so a member that keeps crashing breaks connections as a firewall or a wrong
+ * certificate does. Only a later response or a closed port replaces such a failure: a timeout shows nothing.
+ */
+async function askMember(url: string, access: Access, signal: AbortSignal): Promise<Status | ProbeError> {
+	const ask = (): Promise<Status | ProbeError> => answerOf(new MemberClient(url, access, { timeoutMs, signal }));
+	const first = await ask();
+	if (
+		!(first instanceof ProbeError) ||
+		isRefused(first.silence) ||
+		!['tcp', 'tls', 'protocol'].includes(first.silence.stage)
+	) {
+		return first;
+	}
+	for (const pauseMs of retryPausesMs) {
+		await sleep(pauseMs, signal);
+		const later = signal.aborted ? first : await ask();
+		if (!(later instanceof ProbeError) || isRefused(later.silence)) {
+			return later;
+		}
+	}
+	return first;
 }
 
 async function answerOf(client: MemberClient): Promise<Status | ProbeError> {
