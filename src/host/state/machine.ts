@@ -53,10 +53,11 @@ export function machineOf(facts: HostFacts): Machine {
 
 function readCpu(text: string): HostState['cpu'] {
 	const [, cores, load] = /^([1-9]\d*)\n(\d+\.\d+) /.exec(text) ?? [];
-	const waitPercent = /^some avg10=(\d+\.\d+)/m.exec(text)?.[1];
+	// This is read once, and the requests that it must account for are sent over a longer time than 10 s.
+	const waits = /^some avg10=(\d+\.\d+) avg60=(\d+\.\d+)/m.exec(text)?.slice(1).map(Number);
 	return cores === undefined
 		? undefined
-		: { cores: Number(cores), load: Number(load), ...(waitPercent && { waitPercent: Number(waitPercent) }) };
+		: { cores: Number(cores), load: Number(load), ...(waits && { waitPercent: Math.max(...waits) }) };
 }
 
 function listenerOf(line: string): Listener[] {

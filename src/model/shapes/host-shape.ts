@@ -167,7 +167,7 @@ const state = v.object({
 	/** The file systems of the folders that the components write to. */
 	disks: v.array(fileSystem),
 	memory: v.exactOptional(v.object({ totalBytes: number, availableBytes: number })),
-	/** `load`: the mean of the last minute. `waitPercent`: the share of the last 10 s in which a task waited for a CPU. */
+	/** `load`: the mean of the last minute. `waitPercent`: the larger of the shares of the last 10 s and 60 s in which a task waited for a CPU. */
 	cpu: v.exactOptional(v.object({ cores: number, load: number, waitPercent: v.exactOptional(number) })),
 	/** Since the boot, oldest first. `program` has at most 15 characters, as in the kernel. */
 	oomKills: v.array(v.object({ program: text, at: moment, isOfCgroup: flag })),

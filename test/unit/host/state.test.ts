@@ -8,6 +8,7 @@ import { runScript } from '../../../src/host/node/ask-host.ts';
 import { localShell } from '../../../src/host/node/shell.ts';
 import { healthAt } from '../../../src/host/state/answers.ts';
 import { staticPodsOf } from '../../../src/host/state/components.ts';
+import { machineOf } from '../../../src/host/state/machine.ts';
 import { stateAnswerScript, stateScript } from '../../../src/host/state/scripts.ts';
 import { makeSelfSignedCertificate } from '../../../src/net/client-certificate.ts';
 
@@ -17,6 +18,17 @@ const factsOf = (entries: Readonly<Record<string, string>>): HostFacts =>
 			.map(([name, text]) => `${name}\t${btoa(text)}\n`)
 			.join(''),
 	);
+
+describe('the waits for the CPU of a host', () => {
+	const waitsOf = (pressure: string) => machineOf(factsOf({ cpu: `2\n14.20 12.01 9.80 9/900 4711\n${pressure}` })).cpu;
+
+	it('count through a short lull, and from the start of a burst', () => {
+		assert.equal(waitsOf('some avg10=41.50 avg60=78.25 avg300=90.00 total=1')?.waitPercent, 78.25);
+		assert.equal(waitsOf('some avg10=88.00 avg60=20.10 avg300=4.00 total=1')?.waitPercent, 88);
+	});
+
+	it('are unknown if the kernel does not count them', () => assert.deepEqual(waitsOf(''), { cores: 2, load: 14.2 }));
+});
 
 describe('the components of a host', () => {
 	it('lists a pod with an invalid manifest, and its process but not that of a nested cluster', () => {
