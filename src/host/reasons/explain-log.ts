@@ -1,3 +1,4 @@
+import { isInside } from '../../base/host-paths.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { LogReason } from '../../logs/explain.ts';
@@ -47,7 +48,11 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 }
 
 function warnOnHost(error: string, steps: readonly Step[], { state }: Machine): Step[] {
-	return warnOfEmptyStart(error, steps, state.etcdData?.databaseBytes !== undefined);
+	const data = state.etcdData;
+	// A database in another folder than that of the error says nothing about what etcd will find.
+	const hasDatabase =
+		data?.databaseBytes !== undefined && error.split(/[\s:"]/).some(word => isInside(word, data.path));
+	return warnOfEmptyStart(error, steps, hasDatabase);
 }
 
 /** A rule knows only its line. The host also shows its files. */

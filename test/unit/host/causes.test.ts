@@ -750,6 +750,7 @@ describe('What the cluster and a log say about a host', () => {
 			};
 			assert.match(await advise('open /var/lib/etcd/.touch', false), /starts without its data/);
 			assert.match(await advise('mkdir default.etcd', true), /starts without its data/);
+			assert.match(await advise('open /var/lib/etcd-new/.touch', true), /starts without its data/);
 			assert.doesNotMatch(await advise('open /var/lib/etcd/.touch', true), /without its data/);
 		});
 	}
