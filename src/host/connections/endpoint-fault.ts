@@ -104,12 +104,7 @@ function explainProved(tested: HostConnection, all: readonly Machine[]): Fault |
 		return undefined;
 	}
 	// A load balancer can send the large request to another server than the small one.
-	if (
-		own.kind === 'only-small' &&
-		listConnections(all).some(
-			({ connection }) => connection.service === 'api-server' && connection.outcome === 'dropped',
-		)
-	) {
+	if (own.kind === 'only-small' && hasFailingServer(all)) {
 		return undefined;
 	}
 	const reaching = listConnections(all).filter(
@@ -123,6 +118,17 @@ function explainProved(tested: HostConnection, all: readonly Machine[]): Fault |
 		steps: cureFaults(alike, all),
 		...explainClosed(alike, all),
 	};
+}
+
+/** A closed port also counts: a server that waits for etcd takes connections without a reply until it ends. */
+function hasFailingServer(all: readonly Machine[]): boolean {
+	const failures = ['no-response', 'dropped', 'no-route', 'refused'];
+	return (
+		all.some(each => componentIn(each.state, 'kube-apiserver') && !hasWorkingServer(each)) ||
+		listConnections(all).some(
+			({ connection }) => connection.service === 'api-server' && failures.includes(connection.outcome),
+		)
+	);
 }
 
 function findSilence({ outcome }: HostConnection): ConnectionFault['kind'] | undefined {

@@ -116,6 +116,23 @@ describe('The report with tests between hosts', () => {
 		assert.match(summary, /large packets are lost from cp3 to cp1 at port 2380/);
 	});
 
+	it('names the MTU at a load balancer only if no server behind it fails', async () => {
+		const blamesMtu = async (outcome, ownHealth = 'ok') => {
+			const { causes } = await replay(state => {
+				const server = { service: 'api-server', url: 'https://10.77.0.12:6443', isNeeded: false, outcome };
+				state.connections = [endpoint('only-small'), server];
+				part(state, 'kube-apiserver').health.outcome = ownHealth;
+			});
+			return /MTU/.test(JSON.stringify(causes));
+		};
+		assert.ok(await blamesMtu('works'));
+		assert.ok(await blamesMtu('only-small'));
+		assert.ok(!(await blamesMtu('works', 'timeout')));
+		for (const outcome of ['no-response', 'dropped', 'no-route', 'refused']) {
+			assert.ok(!(await blamesMtu(outcome)), outcome);
+		}
+	});
+
 	it('says why a connection was not tested', async () => {
 		const { verdictOf } = await replay(state => (state.connections = [peer('unknown', { detail: 'No curl.' })]));
 		assert.equal(verdictOf('host/peers-unreachable').reason, 'cp3 could not test https://10.77.0.11:2380: No curl.');
