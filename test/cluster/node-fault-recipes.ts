@@ -509,8 +509,13 @@ const controlPlane: readonly NodeFault[] = [
 		name: 'wal',
 		title: 'a damaged WAL',
 		because: /(WAL|write-ahead log|data directory).*(damaged|corrupt)/,
+		// Inside a record: etcd takes a damaged length for a torn write, and cuts the file there.
 		make: `${keepMember}; wal=$(ls /var/lib/etcd/member/wal/*.wal | tail -1)
-			yes | head -c 64 | dd of=$wal bs=1 seek=3000 conv=notrunc status=none`,
+			at=0
+			while size=$(($(od -An -tu4 -j$at -N4 $wal))); [ $size -gt 0 ] && [ $size -lt 200 ]; do
+				at=$((at + 8 + (size + 7) / 8 * 8))
+			done
+			yes | head -c 64 | dd of=$wal bs=1 seek=$((at + 100)) conv=notrunc status=none`,
 		until: "logged etcd 'panic|fatal'",
 		undo: restoreMember,
 	},
