@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually } from '../cluster-api/lab.ts';
 import { followAction } from './follow-node-action.ts';
@@ -43,6 +46,18 @@ async function assertDiagnosed(fault: NodeFault): Promise<string> {
 	return local.recording;
 }
 
+/** A report can depend on its moment, so a failure keeps the facts for `--replay`. */
+async function followReport(fault: NodeFault): Promise<void> {
+	const { stdout, recording } = await recordOnNode('--format', 'json', '--window', '0');
+	try {
+		await followAction(fault, JSON.parse(stdout));
+	} catch (cause) {
+		const file = join(tmpdir(), `quorum-${fault.name}-${process.pid}.json`);
+		writeFileSync(file, recording);
+		throw new Error(`${cause}\nThe recording is in ${file}.`, { cause });
+	}
+}
+
 describe('The diagnosis of a kubeadm node, on it and over ssh', function () {
 	this.timeout(600_000);
 	before(async () => {
@@ -77,7 +92,7 @@ describe('The diagnosis of a kubeadm node, on it and over ssh', function () {
 			try {
 				await makeFault(fault);
 				await saveNodeRecording(fault.name, fault, await assertDiagnosed(fault));
-				await followAction(fault, await reportFrom('node'));
+				await followReport(fault);
 				await Promise.all(nodesOf(fault).map(untilNodeWorks));
 				if (fault.isOnAllNodes) await onNode('cp3', "within 120 'all_ready && leases_held'");
 				isRepaired = true;
