@@ -1,4 +1,4 @@
-import { formatDuration } from '../base/duration.ts';
+import { formatRoughly } from '../base/rough-duration.ts';
 import { t } from '../base/localize.ts';
 import { findingsOf, type Report } from '../engine/diagnose.ts';
 import { severities, type Finding } from '../model/finding.ts';
@@ -54,7 +54,7 @@ export function sinceInWords(findings: readonly Finding[], { takenAt }: Report):
 		? undefined
 		: since === takenAt
 			? t('new')
-			: t('first seen {0} ago', formatDuration(takenAt - since));
+			: t('first seen {0} ago', formatRoughly(takenAt - since));
 }
 
 /** Numbers of new, worse and resolved findings; undefined if nothing changed, or without earlier runs. */
@@ -72,5 +72,5 @@ export function changesInWords(report: Report): string | undefined {
 	const changes = counts.filter(([count]) => count > 0).map(([count, change]) => `${count} ${change}`);
 	return changes.length === 0
 		? undefined
-		: t('Since the run {0} ago: {1}.', formatDuration(takenAt - previous.takenAt), changes.join(', '));
+		: t('Since the run {0} ago: {1}.', formatRoughly(takenAt - previous.takenAt), changes.join(', '));
 }

@@ -154,7 +154,7 @@ export const nodeScenes: readonly Scene[] = [
 		{
 			name: 'the lease is late',
 			given: { nodes: [w1], leases: [kubeletLease(70)] },
-			findings: [{ severity: 'warning', message: /renewed its lease 1\.17 min ago/ }],
+			findings: [{ severity: 'warning', message: /renewed its lease 1 min ago/ }],
 		},
 	),
 	scene(

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../base/duration.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
@@ -222,6 +222,6 @@ function describeConfiguration({ hosts = [] }: ObjectFacts, node: string | undef
 	if (!state || !file) {
 		return [];
 	}
-	const age = formatDuration(Math.max(0, state.now - file.changedAt));
+	const age = formatRoughly(state.now - file.changedAt);
 	return [t('The first network configuration on {0} is {1}. It changed {2} ago.', name, file.path, age)];
 }

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../base/duration.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import type { Facts, MetricsWindow, Sample } from '../../model/facts.ts';
 import type { NotApplicable, Outcome, Unknown } from '../../model/finding.ts';
 import { answered, labelOf, type Answered } from '../../model/reply.ts';
@@ -165,7 +166,7 @@ export function sinceStartWords(samples: readonly Sample[], now: number): string
 	const uptime = uptimeMs(samples, now);
 	return uptime === undefined
 		? t('since the process started')
-		: t('since the process started {0} ago', formatDuration(uptime));
+		: t('since the process started {0} ago', formatRoughly(uptime));
 }
 
 /** Whether the member had no leader in one of the two samples. */

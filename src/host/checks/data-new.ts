@@ -1,4 +1,4 @@
-import { formatDuration } from '../../base/duration.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { t } from '../../base/localize.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { hostCheck } from '../analysis/fault.ts';
@@ -25,7 +25,7 @@ export default hostCheck({
 		const isCompared = all.some(other => other !== machine && componentIn(other.state, 'etcd'));
 		if (etcd?.process && !isCompared && isOlderThanCluster(state)) {
 			const path = state.etcdData?.path;
-			const ago = formatDuration(state.now - etcd.process.startedAt);
+			const ago = formatRoughly(state.now - etcd.process.startedAt);
 			yield {
 				message: t('etcd on {0} formed a new cluster {1} ago, but the node is older.', name, ago),
 				because:

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../base/duration.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { t } from '../../base/localize.ts';
 import type { Episode } from '../../model/host.ts';
 import { isOngoing, listEpisodes } from '../analysis/episodes.ts';
@@ -21,7 +22,7 @@ export default hostCheck({
 			if (kind === 'slow-disk') {
 				yield { message: describeStalls(episode, name, state.now), origin };
 			} else if (kind === 'io-error') {
-				const ago = formatDuration(Math.max(1000, state.now - last));
+				const ago = formatRoughly(state.now - last);
 				const message =
 					count > 1 && state.now - last < goesOnMs
 						? t('The kernel on {0} keeps reporting I/O errors of {1}.', name, component)

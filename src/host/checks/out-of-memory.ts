@@ -1,5 +1,5 @@
 import { formatBytes } from '../../base/bytes.ts';
-import { formatDuration } from '../../base/duration.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { t } from '../../base/localize.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
@@ -35,7 +35,7 @@ export default hostCheck({
 			if (!kill || state.now - kill.at > recentMs || !canBeOwn(kill, one, limit !== undefined)) {
 				continue;
 			}
-			const ago = formatDuration(state.now - kill.at);
+			const ago = formatRoughly(state.now - kill.at);
 			const fix = kill.isOfCgroup
 				? t('Raise or remove the memory limit of {0}.', one.component)
 				: t('Add memory to the host, or stop other programs on it.');

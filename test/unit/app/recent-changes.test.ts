@@ -48,14 +48,14 @@ describe('recent changes', () => {
 	});
 
 	it('are those before the trouble began, not those before the run', () => {
-		assert.deepEqual(before(file('/a', 60), file('/b', 7230), file('/c', 9000)), ['/b on cp3 changed 2.02 h ago']);
+		assert.deepEqual(before(file('/a', 60), file('/b', 7230), file('/c', 9000)), ['/b on cp3 changed 2 h ago']);
 	});
 
 	it('have files first, and join what was changed together', () => {
 		const webhook: Change = { kind: 'object', name: 'Webhook/w', at: ago(7201), by: 'helm' };
 		const files = ['cp2', 'cp3'].flatMap(node => [file('/a', 7260, { node }), file('/b', 7262, { node })]);
 		assert.deepEqual(before(webhook, ...files), [
-			'/a and /b on cp2 and cp3 changed 2.02 h ago',
+			'/a and /b on cp2 and cp3 changed 2 h ago',
 			'helm changed Webhook/w 2 h ago',
 		]);
 	});
@@ -73,7 +73,7 @@ describe('recent changes', () => {
 		const boot: Change = { kind: 'boot', name: '', node: 'cp3', at: ago(7230) };
 		assert.deepEqual(before(own, file('/other', 36_000), boot), [
 			'/manifest on cp3 changed 10 h ago',
-			'cp3 booted 2.02 h ago',
+			'cp3 booted 2 h ago',
 		]);
 	});
 });

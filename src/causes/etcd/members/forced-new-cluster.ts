@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../base/duration.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { t } from '../../../base/localize.ts';
 import { cause } from '../../../engine/cause.ts';
 import { manual, onHost, type Step, type StepMember } from '../../../model/action.ts';
@@ -66,7 +66,7 @@ export default cause({
 					t('No response from {0}. Do not delete the data there: it can be newer.', names(others)),
 					t('If the cluster had more members, first diagnose again with all endpoints.'),
 					...contents,
-					...(uptime ? [t('{0} started {1} ago.', alone.name, formatDuration(uptime))] : []),
+					...(uptime ? [t('{0} started {1} ago.', alone.name, formatRoughly(uptime))] : []),
 				],
 				action: [
 					...chooseSide(alone, others[0], others, facts),

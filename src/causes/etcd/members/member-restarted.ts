@@ -10,7 +10,7 @@ import { findingsAbout, findingsOfMember, nameOf } from '../../../etcd/analysis/
 import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../../etcd/analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
-import { formatDuration } from '../../../base/duration.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { t } from '../../../base/localize.ts';
 import type { CheckId } from '../../../model/check-ids.ts';
 import type { Finding } from '../../../model/finding.ts';
@@ -99,5 +99,5 @@ function describeStart({ at, lastStart = at }: MemberHistory, all: readonly Memb
 	const names = namesOf(all.map(({ member }) => nameOf(member)));
 	return all.length > 1
 		? t('{0} have just restarted', names)
-		: t('{0} restarted {1} ago', names, formatDuration(Math.max(1000, at - lastStart)));
+		: t('{0} restarted {1} ago', names, formatRoughly(at - lastStart));
 }

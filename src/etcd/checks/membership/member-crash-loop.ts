@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../base/duration.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { t } from '../../../base/localize.ts';
 import { check } from '../../../engine/check.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
@@ -31,7 +31,7 @@ export default check({
 									'{0} has dropped out {1} times; it last started {2} ago.',
 									labelOf(member),
 									ends,
-									formatDuration(Math.max(1000, at - lastStart)),
+									formatRoughly(at - lastStart),
 								),
 					subject: subjectOf(member),
 					anchor: etcdFlagAnchor(['data-dir'], member),

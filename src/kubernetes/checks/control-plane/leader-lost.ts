@@ -1,5 +1,5 @@
 import { check } from '../../../engine/check.ts';
-import { formatDuration } from '../../../base/duration.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { problemWith } from '../../analysis/problem.ts';
 import { findLeaseAge } from '../../analysis/leases.ts';
 import { isWhole, numberOf, textOf } from '../../../model/kubernetes.ts';
@@ -50,6 +50,6 @@ function describeLoss(component: string, holder: string, age: number | undefined
 	}
 	// A leader that shuts down removes its name from the lease.
 	return holder === ''
-		? t('{0} has no leader: its lease was last renewed {1} ago.', component, formatDuration(age))
-		: t('{0} has no leader: {1} last renewed its lease {2} ago.', component, holder, formatDuration(age));
+		? t('{0} has no leader: its lease was last renewed {1} ago.', component, formatRoughly(age))
+		: t('{0} has no leader: {1} last renewed its lease {2} ago.', component, holder, formatRoughly(age));
 }

@@ -1,5 +1,5 @@
 import { check } from '../../../engine/check.ts';
-import { formatDuration } from '../../../base/duration.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { isReady } from '../../analysis/nodes.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { findLeaseAge, wasKeptFromRenewing } from '../../analysis/leases.ts';
@@ -37,7 +37,7 @@ export default check({
 			} else if (age > seconds * 1000) {
 				yield problemWith(
 					node,
-					t('The kubelet of {0} last renewed its lease {1} ago.', called(node), formatDuration(age)),
+					t('The kubelet of {0} last renewed its lease {1} ago.', called(node), formatRoughly(age)),
 				);
 			}
 		}
