@@ -1,7 +1,7 @@
 import { increaseOf, sinceStartWords, watchOf, windowWords } from './counters.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { Facts, MetricsWindow, Sample } from '../../model/facts.ts';
-import type { Outcome } from '../../model/finding.ts';
+import type { Outcome, Severity } from '../../model/finding.ts';
 import {
 	countBeyond,
 	countOf,
@@ -123,6 +123,11 @@ export function isSlower({ p99, histogram, meanMs }: Latency, limitMs: number): 
 		(meanMs >= extremelySlowMs && meanMs > limitMs) ||
 		(p99.estimate * 1000 > limitMs && countBeyond(histogram, limitMs / 1000) >= fewestSlow)
 	);
+}
+
+/** Only the window describes the present, so a figure since the start of the process is no error. */
+export function rateLatency(latency: Latency, errorMs: number): Severity {
+	return latency.reply.answer.second && isSlower(latency, errorMs) ? 'error' : 'warning';
 }
 
 /** Formats a percentile with the bounds of its bucket, because it is an estimate. */

@@ -1,7 +1,14 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
-import { backendCommit, isSlower, latenciesOf, quantileWords, verySlowMs } from '../../analysis/latency.ts';
+import {
+	backendCommit,
+	isSlower,
+	latenciesOf,
+	quantileWords,
+	rateLatency,
+	verySlowMs,
+} from '../../analysis/latency.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 
@@ -25,7 +32,7 @@ export default check({
 		errorMs: {
 			default: 500,
 			unit: 'milliseconds',
-			description: 'p99 latency that causes an error',
+			description: 'p99 latency in the window that causes an error',
 			source: 'Twice the 250 ms of the etcd mixin alert etcdHighCommitDurations; the OpenShift alert uses 500 ms',
 		},
 	},
@@ -52,7 +59,7 @@ export default check({
 									count,
 									span,
 								),
-					severity: isSlower(latency, errorMs) ? 'error' : 'warning',
+					severity: rateLatency(latency, errorMs),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};

@@ -2,7 +2,15 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { describeStalls, findStalls } from '../../analysis/history/disk-stalls.ts';
-import { isSlower, latenciesOf, quantileWords, stallMs, verySlowMs, walFsync } from '../../analysis/latency.ts';
+import {
+	isSlower,
+	latenciesOf,
+	quantileWords,
+	rateLatency,
+	stallMs,
+	verySlowMs,
+	walFsync,
+} from '../../analysis/latency.ts';
 import { isWalStalled } from '../../analysis/stall.ts';
 import { answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
@@ -31,7 +39,7 @@ export default check({
 		errorMs: {
 			default: 1000,
 			unit: 'milliseconds',
-			description: 'p99 latency that causes an error',
+			description: 'p99 latency in the window that causes an error',
 			source: 'etcd mixin alert etcdHighFsyncDurations',
 		},
 		stallMs: {
@@ -88,7 +96,7 @@ export default check({
 									count,
 									span,
 								),
-					severity: isSlower(latency, errorMs) ? 'error' : 'warning',
+					severity: rateLatency(latency, errorMs),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['wal-dir', 'data-dir'], reply),
 				};

@@ -35,4 +35,8 @@ describe('etcd/slow-backend-commit', () => {
 		const [finding] = findingsIn(check, everywhere(page({ 0.128: 50 })));
 		assert.match(finding?.message ?? '', /commits since.*process started 24 h/);
 	});
+
+	it('reports no error for the time since the process start', () => {
+		assert.equal(findingsIn(check, everywhere(page({ 1.024: 50 })))[0]?.severity, 'warning');
+	});
 });

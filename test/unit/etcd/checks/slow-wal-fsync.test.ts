@@ -33,6 +33,10 @@ describe('etcd/slow-wal-fsync', () => {
 		assert.match(finding.message, /over 8\.19 s/);
 	});
 
+	it('reports no error for the time since the process start', () => {
+		assert.equal(findingsIn(check, watchedFacts(after({ '+Inf': 100 })))[0]?.severity, 'warning');
+	});
+
 	it('ignores one slow fsync of fifty', () => {
 		assert.equal(verdictOf(check, facts({ 0.001: 1049, 0.512: 1 })).kind, 'passed');
 		assert.equal(verdictOf(check, facts({ 0.001: 1047, 0.512: 3 })).kind, 'failed');
