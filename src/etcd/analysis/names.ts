@@ -1,3 +1,4 @@
+import { isLoopback } from '../../base/hosts.ts';
 import type { From } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { noQuorumSymptoms } from '../../model/symptom-checks.ts';
@@ -5,6 +6,12 @@ import { noQuorumSymptoms } from '../../model/symptom-checks.ts';
 /** The name of a member, or the host and port of an endpoint whose member is not known. */
 export function nameOf({ memberName, endpoint }: Pick<From, 'memberName' | 'endpoint'>): string {
 	return memberName || endpoint.replace(/^https?:\/\//, '');
+}
+
+/** A step is done on a host. A port stays only where it can tell several members of one host apart. */
+export function nameInStep(member: Pick<From, 'memberName' | 'endpoint'>): string {
+	const name = nameOf(member);
+	return member.memberName || isLoopback(member.endpoint) ? name : name.replace(/:23(?:79|80)$/, '');
 }
 
 /** Findings about one of these members or about the whole cluster. Members are matched by ID or endpoint. */

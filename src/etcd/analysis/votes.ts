@@ -4,12 +4,12 @@ import type { Facts, From, Member } from '../../model/facts.ts';
 import { findHealthReply } from '../../model/health-pages.ts';
 import { answersOf, failedReplies, isAnswered } from '../../model/reply.ts';
 import { hasPeer, listsPeers, newestOf } from './counters.ts';
-import { nameOf } from './names.ts';
+import { nameInStep } from './names.ts';
 import { isDown, isPortClosed, votersOf, type Voter } from './quorum.ts';
 import { mayForceNewCluster } from '../../model/flags.ts';
 
 export function stepMember(from: From): StepMember {
-	return { id: from.memberId ?? from.endpoint, name: nameOf(from), endpoint: from.endpoint };
+	return { id: from.memberId ?? from.endpoint, name: nameInStep(from), endpoint: from.endpoint };
 }
 
 export function listedMember(member: Member): StepMember {

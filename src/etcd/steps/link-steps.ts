@@ -80,5 +80,7 @@ export function checkThroughput({ from, to }: PeerPath): ManualStep {
 
 /** For the first step of a fault in which the members are sound. */
 export function warnOfRecovery(): string {
-	return t('Do not replace a member, and do not restore a snapshot. The members connect again by themselves.');
+	return t(
+		'Do not replace a member, and do not restore a snapshot. Once the fault is fixed, the members connect again by themselves.',
+	);
 }

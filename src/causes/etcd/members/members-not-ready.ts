@@ -8,7 +8,7 @@ import type { FailedReply } from '../../../model/reply.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { describeNotRunning, isStopped, isUnresolved } from '../../../etcd/analysis/links/describe-absence.ts';
 import { findWaiting, type Waiting } from '../../../etcd/analysis/links/waiting-members.ts';
-import { nameOf } from '../../../etcd/analysis/names.ts';
+import { nameInStep } from '../../../etcd/analysis/names.ts';
 import { describePeerPorts, usesPeerTls } from '../../../etcd/analysis/peer-reach.ts';
 import { outageSymptoms } from '../../../etcd/analysis/symptoms.ts';
 import { stepMember } from '../../../etcd/analysis/votes.ts';
@@ -69,7 +69,7 @@ interface Explained {
 }
 
 function nameAll(members: readonly From[]): string {
-	return namesOf(members.map(nameOf));
+	return namesOf(members.map(nameInStep));
 }
 
 function explainReason(found: Waiting, facts: Known): Explained {
@@ -157,7 +157,7 @@ function explainUnreached({ waiting, listed }: Waiting, isMoved: boolean, facts:
 	const [from] = members;
 	const peers = listed.flatMap(({ name, peerUrls }) => peerUrls.map(endpoint => ({ endpoint, memberName: name })));
 	const target = [...peers, ...facts.peerConnections].find(
-		peer => toPeerAddress(peer.endpoint) !== toPeerAddress(from?.endpoint ?? '') && nameOf(peer) !== from?.name,
+		peer => toPeerAddress(peer.endpoint) !== toPeerAddress(from?.endpoint ?? '') && nameInStep(peer) !== from?.name,
 	);
 	const path = from && target && { from, to: stepMember(target), peerUrl: target.endpoint };
 	const text = usesPeerTls(facts)

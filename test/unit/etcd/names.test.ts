@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { stepMember } from '../../../src/etcd/analysis/votes.ts';
+
+describe('The name of a member in a step', () => {
+	const nameAt = (endpoint: string, memberName = '') => stepMember({ endpoint, memberName }).name;
+
+	it('is its host if only an endpoint with a usual port is known', () => {
+		assert.equal(nameAt('https://10.0.0.1:2379'), '10.0.0.1');
+		assert.equal(nameAt('http://e4.example.com:2380'), 'e4.example.com');
+	});
+
+	it('keeps a port that can tell the members of one host apart', () => {
+		assert.equal(nameAt('http://10.0.0.1:22379'), '10.0.0.1:22379');
+		assert.equal(nameAt('http://127.0.0.1:2379'), '127.0.0.1:2379');
+	});
+
+	it('is its own name if that is known', () => {
+		assert.equal(nameAt('http://10.0.0.1:2379', 'e1:2379'), 'e1:2379');
+	});
+});
