@@ -50,8 +50,8 @@ export default check({
 					yield problemWith(
 						pod,
 						count === 1
-							? t('{0} restarted once and crashed recently: {1}.', called(pod), endWords(ended))
-							: t('{0} restarted {1} times and crashed recently: {2}.', called(pod), count, endWords(ended)),
+							? t('{0} restarted once. Its last run ended recently: {1}.', called(pod), endWords(ended))
+							: t('{0} restarted {1} times. Its last run ended recently: {2}.', called(pod), count, endWords(ended)),
 						{
 							data: { container: name },
 							severity: 'warning',
