@@ -43,7 +43,8 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	const { openError } = explained;
 	if (line.problem && !(openError !== undefined && line.problem.check.startsWith('log/'))) {
 		const problem = briefProblem(line.problem, explained.members ?? []);
-		sentences.push(line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem));
+		const sentence = line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem);
+		sentences.splice(beginsWithProblem(line) ? 0 : sentences.length, 0, sentence);
 	}
 	if (openError !== undefined) {
 		sentences.push(openError);
@@ -53,6 +54,11 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 		sentences.push(t('Errors go on in the log of {0}, and Quorum cannot explain them.', programs));
 	}
 	return sentences.join(' ');
+}
+
+/** What fails comes before what works. Without a cause or an outage, only an error says what fails. */
+function beginsWithProblem({ problem, cause, status, gap }: FirstLine): boolean {
+	return problem?.severity === 'error' && !cause && !isFailing(status) && gap === undefined;
 }
 
 /** The first line for any source, also for a text that has no known cause. */

@@ -62,7 +62,7 @@ describe('A window with a support bundle @release', () => {
 		await window.page.keyboard.press('Enter');
 		await rowOf(window, /^shop\.zip.*(error|warning).*collected /s).waitFor({ timeout: 40_000 });
 		await widenSideBar(window, 480);
-		await webviewOf(window).getByText('Ready when collected: 2/3 nodes').waitFor();
+		await webviewOf(window).getByText('Not ready when collected: 1 of 3 nodes').waitFor();
 		await window.page.locator('.statusbar-item', { hasText: 'shop.zip: 2/3 nodes ready' }).waitFor();
 		await foldRow(rowOf(window, /^Nodes2\/3/), 'open');
 		await foldRow(rowOf(window, /^Workloads1 /), 'open');

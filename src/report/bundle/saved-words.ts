@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { allNamesOf } from '../../base/name-list.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import type { FirstLineInput } from '../../engine/first-line.ts';
 import type { Report, SavedSummary } from '../../engine/report-shape.ts';
@@ -13,6 +14,13 @@ export function describeSavedState({ nodes, pods }: SavedSummary, { state, cause
 }
 
 function describeObjects(nodes: SavedSummary['nodes'], pods: SavedSummary['pods']): string[] {
+	const unready = [
+		...(nodes && nodes.ready < nodes.all ? [t('{0} of {1} nodes', nodes.all - nodes.ready, nodes.all)] : []),
+		...(pods && pods.ready < pods.all ? [t('{0} of {1} pods', pods.all - pods.ready, pods.all)] : []),
+	];
+	if (unready.length > 0) {
+		return [t('Not ready when collected: {0}.', allNamesOf(unready))];
+	}
 	if (nodes && pods) {
 		return [t('Ready when collected: {0}/{1} nodes, {2}/{3} pods.', nodes.ready, nodes.all, pods.ready, pods.all)];
 	}

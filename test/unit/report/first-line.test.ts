@@ -42,8 +42,8 @@ describe('The first line of a report', () => {
 		[{ state: sound }, healthy],
 		[{ kubernetes }, 'The API server works, 3 of 3 nodes are ready.'],
 	] as const) {
-		it(`has the state before an error, and never an improvement (${Object.keys(about).join()})`, () => {
-			assert.equal(firstLine(textOf([findingOf('web')], about)), `${state} Error: web fails.`);
+		it(`has an error before the state, and never an improvement (${Object.keys(about).join()})`, () => {
+			assert.equal(firstLine(textOf([findingOf('web')], about)), `Error: web fails. ${state}`);
 			assert.equal(firstLine(textOf([findingOf('web', { isHygiene: true })], about)), state);
 		});
 	}
@@ -117,13 +117,13 @@ describe('The first line of a report', () => {
 		const ofNodes = ['node-1', 'node-2'].map(name => findingOf(name, { check: 'kubernetes/node', subject }));
 		assert.equal(
 			firstLine(textOf([findingOf('web'), ...ofNodes])),
-			`${healthy} Error: node-1 fails. (1 more of this kind)`,
+			`Error: node-1 fails. (1 more of this kind) ${healthy}`,
 		);
 	});
 
 	it('has only the title of a long message about the whole cluster', () => {
 		const long = findingOf('web', { subject: { kind: 'cluster' }, message: 'It fails. '.repeat(30) });
-		assert.equal(firstLine(textOf([long])), `${healthy} Error: Pod is not ready.`);
+		assert.equal(firstLine(textOf([long])), `Error: Pod is not ready. ${healthy}`);
 	});
 
 	it('counts workloads without a ready pod, although no check knows why', () => {
@@ -164,7 +164,7 @@ describe('The messages of a report', () => {
 
 	it('are whole and wrapped, also with several lines', () => {
 		const text = textOf([findingOf('web', { message: long })]);
-		assert.match(firstLine(text) ?? '', / Error: Pod is not ready \(1\): web\.$/);
+		assert.match(firstLine(text) ?? '', /^Error: Pod is not ready \(1\): web\. The cluster/);
 		assert.ok(words(text).includes(words(long)), text);
 		assert.deepEqual(
 			text

@@ -146,7 +146,7 @@ describe('The state of a cluster', () => {
 			[
 				'warning',
 				'2/3 etcd pods ready',
-				'The API server works, but 2 of 3 etcd pods are ready. Error: Pod/kube-system/etcd-cp-2 is not ready.',
+				'Error: Pod/kube-system/etcd-cp-2 is not ready. The API server works, but 2 of 3 etcd pods are ready.',
 			],
 		);
 		assert.equal((await stateAfter(diagnosisWith('False'), pollWith('True'))).health.short, 'API server ready');

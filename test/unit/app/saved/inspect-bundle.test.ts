@@ -46,7 +46,7 @@ describe('The report on a support bundle', () => {
 		const [, line] = /in\/cluster-scoped-resources\/core\/nodes\.yaml:(\d+):1/.exec(stdout) ?? [];
 		const lines = readFileSync(join(folder, 'in/cluster-scoped-resources/core/nodes.yaml'), 'utf8').split('\n');
 		assert.match(lines.slice(Number(line), Number(line) + 5).join(), /"name": "w-1"/);
-		assert.match(stdout, /^.*w-1.*\. Ready when collected: 1\/2 nodes, 1\/2 pods\./);
+		assert.match(stdout, /^.*w-1.*\. Not ready when collected: 1 of 2 nodes and 1 of 2 pods\./);
 		assert.match(oneLine(stdout), /The steps need access to the cluster/);
 		assert.match(stdout, /kubectl logs -n shop web --all-containers --previous/);
 		assert.equal(code, 1);
@@ -72,7 +72,7 @@ describe('The report on a support bundle', () => {
 		const folder = gather(true);
 		await runInProcess(['diagnose', '--import', 'in', '--record', 'a.json'], folder);
 		const { stdout } = await runInProcess(['inspect', 'a.json'], folder);
-		assert.match(stdout, /^.*Ready when collected: 1\/2 nodes, 1\/2 pods\.[^]*a\.json \(quorum collect\)/);
+		assert.match(stdout, /^.*Not ready when collected: 1 of 2 nodes and 1 of 2 pods\.[^]*a\.json \(quorum collect\)/);
 	});
 
 	it('finds an alarm of etcd in a folder, with or without a log that shows no fault', async () => {
@@ -164,7 +164,10 @@ describe('A packed support bundle', () => {
 		execFileSync('sh', ['-ec', script], { cwd: folder });
 		for (const path of ['sent/a.tar.xz', 'sent']) {
 			const { stdout } = await runInProcess(['inspect', path], folder);
-			assert.match(stdout, /^.*Ready when collected: 1\/2 nodes, 1\/2 pods[^]*sent\/a\.tar\.xz\/in\/cluster-scoped/);
+			assert.match(
+				stdout,
+				/^.*Not ready when collected: 1 of 2 nodes and 1 of 2 pods[^]*sent\/a\.tar\.xz\/in\/cluster-scoped/,
+			);
 		}
 	});
 
