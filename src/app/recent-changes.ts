@@ -27,6 +27,8 @@ export interface ChangeGroup {
 	readonly nodes: readonly string[];
 	readonly at: number;
 	readonly by: string | undefined;
+	/** It has a file of a broken component. */
+	readonly isOwn: boolean;
 }
 
 interface Judged extends Change {
@@ -108,7 +110,8 @@ function groupChanges(changes: readonly Judged[]): ChangeGroup[] {
 	return [...alike.values()].flatMap(same => {
 		const all = same.flat();
 		const nodes = [...new Set(all.flatMap(({ node }) => node ?? []))];
-		return all.slice(0, 1).map(({ kind, at, by }) => ({ kind, names: listNames(all), nodes, at, by }));
+		const isOwn = all.some(each => each.kind === 'file' && each.isOwn);
+		return all.slice(0, 1).map(({ kind, at, by }) => ({ kind, names: listNames(all), nodes, at, by, isOwn }));
 	});
 }
 

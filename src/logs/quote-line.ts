@@ -4,7 +4,7 @@ const ofWriter =
 	/ (?:logger|reflector|round-tripper-name|local-member-id|controllerGroup|controllerKind|reconcileID)="[^"]{0,200}"/g;
 
 /** Other empty fields stay, because an empty setting can be the fault. */
-const ofAttempt = / (?:(?:server-name|response)=""|rtt="0s"|attempt=\d+)(?= |$)/g;
+const ofAttempt = / (?:(?:server-name|response)=""|type="\*[\w.]{1,100}"|rtt="0s"|attempt=\d+)(?= |$)/g;
 
 /** Without the fields that say nothing about the fault, such as which code wrote the line. */
 export function withoutLoggerFields(line: string): string {

@@ -5,7 +5,7 @@ import { shownCommands } from '../engine/shown-commands.ts';
 import { explain, mainCauseOf, type Explained, type ExplainedCause } from '../engine/explain.ts';
 import type { Report } from '../engine/report.ts';
 import { markCertainty, sentencesOf, urgencyOf } from './headline.ts';
-import { withoutRepeatedSteps } from './repeated-steps.ts';
+import { canRepeat, withoutRepeatedSteps } from './repeated-steps.ts';
 import { severityWord } from './report-words.ts';
 import { sinceInWords } from './since.ts';
 import { formatLocation, wrapped } from './text-lines.ts';
@@ -37,7 +37,7 @@ export function causeSections(report: Report, explained: Explained, options: Cau
 	return [
 		shown.flatMap((each, index) => [
 			`${index + 1}. ${each.title} (${whenOf(each, report, explained)})${markCertainty(each)}`,
-			...causeLines(each, sentencesOf(each, explained), options),
+			...causeLines(each, sentencesOf(each, explained), referToSteps(each, shown, options), options),
 		]),
 		rest.slice(0, maxNamed).flatMap((each, index) => {
 			const place = each.location ? ` ${formatLocation(each.location)}` : '';
@@ -58,15 +58,33 @@ function whenOf(each: ExplainedCause, report: Report, explained: Explained): str
 	return [urgencyOf(each, explained), sinceInWords(each.findings, report) ?? []].flat().join(', ');
 }
 
+/** What stands for steps that are on the screen already. Undefined if they are not. */
+function referToSteps(
+	cause: ExplainedCause,
+	shown: readonly ExplainedCause[],
+	{ details, shownEarly }: CauseOptions,
+): string | undefined {
+	if (details) {
+		return undefined;
+	}
+	if (shownEarly && explain(shownEarly).causes.some(early => isSameAction(early, cause))) {
+		return t('Follow the steps that are printed above.');
+	}
+	const first = shown.findIndex(({ action }) => action === cause.action);
+	return shown[first] !== cause && cause.steps.every(canRepeat)
+		? t('Follow the steps of cause {0} for this one, too.', first + 1)
+		: undefined;
+}
+
 /** Evidence, location and action of a cause, and the number of findings that it explains. */
 function causeLines(
 	each: ExplainedCause,
 	sentences: readonly string[],
-	{ details, shownEarly, isTight }: CauseOptions,
+	reference: string | undefined,
+	{ details, isTight }: CauseOptions,
 ): string[] {
 	const { steps, location, findings } = each;
 	const indent = '   ';
-	const isShown = shownEarly && !details && explain(shownEarly).causes.some(early => isSameAction(early, each));
 	const more = details ? 0 : sentences.length - maxSentences;
 	const seen =
 		more > 1
@@ -77,9 +95,7 @@ function causeLines(
 			wrapped(indent + (isTight ? wholeMessage(sentence, maxTightLength) : sentence), indent),
 		),
 		...(location ? [indent + formatLocation(location)] : []),
-		...(isShown
-			? [`${indent}→ ${t('Follow the steps that are printed above.')}`]
-			: stepLines(steps, indent, details ?? false)),
+		...(reference === undefined ? stepLines(steps, indent, details ?? false) : [`${indent}→ ${reference}`]),
 		...(isTight ? [] : explainedLines(findings, indent, details ?? false)),
 	];
 }

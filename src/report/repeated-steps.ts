@@ -42,7 +42,7 @@ function splitByHost(steps: readonly ActionStep[]): ActionStep[][] {
 }
 
 /** What can cost data or a vote is written out for each host. */
-function canRepeat({ discardsData, isProof, effect }: ActionStep): boolean {
+export function canRepeat({ discardsData, isProof, effect }: ActionStep): boolean {
 	return !discardsData && !isProof && effect !== 'interrupts' && effect !== 'stops';
 }
 

@@ -69,7 +69,7 @@ function isAboutFault({ crashed }: Report, { causes }: Explained, { details }: T
 
 const screenLines = 24;
 
-function fitsScreen(text: string, linesAfter = 0): boolean {
+export function fitsScreen(text: string, linesAfter = 0): boolean {
 	return text.trimEnd().split('\n').length + linesAfter <= screenLines;
 }
 
@@ -91,9 +91,12 @@ function toFaultText(report: Report, explained: Explained, options: TextOptions,
 					: (improvementsLine(explained, width) ?? hint),
 			].filter(line => line !== undefined),
 		]);
+	const isOpen = leavesReasonOpen(explained);
+	const involved = isOpen || isAboutMembers(explained) ? members : [];
 	const forms = [
-		{ hygiene: explained.hygiene, rows: members },
-		{ hygiene: [], rows: members },
+		// An info can be a lead, but says nothing beside a reason.
+		...(isOpen ? [{ hygiene: explained.hygiene, rows: involved }] : []),
+		{ hygiene: [], rows: involved },
 		{ hygiene: [], rows: [] },
 	];
 	for (const { hygiene, rows } of forms) {
@@ -103,13 +106,18 @@ function toFaultText(report: Report, explained: Explained, options: TextOptions,
 		}
 	}
 	// Without a reason, any lead or warning can be the answer.
-	if (leavesReasonOpen(explained)) {
+	if (isOpen) {
 		return print(report, { hygiene: [] }, [], true);
 	}
 	const errors = explained.risks.filter(({ severity }) => severity === 'error');
 	// The line of a cause says more than all that has changed.
 	const { causes } = explained.causes[0]?.location ? explain({ ...report, changes: [] }) : explained;
 	return print(withFirstLead(report, explained), { causes, hygiene: [], risks: errors }, [], true);
+}
+
+function isAboutMembers({ causes, risks, members }: Explained): boolean {
+	const findings = [...causes, ...risks].flatMap(each => each.findings);
+	return members.some(({ reachable }) => !reachable) || findings.some(({ check }) => check.startsWith('etcd/'));
 }
 
 /** A cause that can wait, or that of an application, is not the reason for other errors. */

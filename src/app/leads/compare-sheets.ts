@@ -26,6 +26,19 @@ export function neutralize(value: string, { aliases }: Pick<Sheet, 'aliases'>): 
 	return text.includes('://') ? text.split(',').sort().join() : text;
 }
 
+/** Puts the address of the node into a text with the expected value of a difference, if `nodes` has only that node. */
+export function fillAlias(text: string, difference: Difference, nodes: readonly string[]): string {
+	const isUnique = nodes.length === 1 && difference.expected?.value.split(ownAlias).length === 2;
+	return text.replaceAll(ownAlias, (isUnique ? findUsedAlias(difference) : undefined) ?? ownAlias);
+}
+
+/** A node has several names and addresses, so only the present value shows which one is meant. Only IPv4 fits into every URL as it is. */
+function findUsedAlias({ own, sheet }: Difference): string | undefined {
+	const isUsed = (alias: string): boolean => neutralize(own?.value ?? '', { aliases: [alias] }).includes(ownAlias);
+	const [only, ...others] = new Set(sheet.aliases.filter(isUsed));
+	return others.length === 0 && /^[\d.]+$/.test(only ?? '') ? only : undefined;
+}
+
 /** The settings in which a sheet differs from all its peers, while most of these agree. */
 export function compareWithPeers(sheet: Sheet, peers: readonly Sheet[]): Difference[] {
 	const keys = new Set([sheet, ...peers].flatMap(({ settings }) => [...settings.keys()]));

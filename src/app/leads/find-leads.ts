@@ -39,8 +39,14 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 		listChanges: findings => {
 			const { now = 0 } = facts;
 			const trouble = findTrouble(facts, findings, sources);
-			return findRecentChanges(facts, trouble, sources, change => canHaveCaused(change, trouble))
-				.filter(({ at }) => at > (trouble.since ?? now) - evidenceMs)
+			const canMatter = (change: Change): boolean =>
+				canHaveCaused(change, trouble) && (change.kind !== 'object' || isInvolved(change, trouble, findings));
+			const changes = findRecentChanges(facts, trouble, sources, canMatter).filter(
+				({ at }) => at > (trouble.since ?? now) - evidenceMs,
+			);
+			// If the closest change is one of the broken component, those of other parts only distract.
+			return changes
+				.filter(({ isOwn }) => isOwn || !changes[0]?.isOwn)
 				.slice(0, maxItems)
 				.map(change => describeChange(change, now));
 		},
@@ -70,6 +76,19 @@ function canHaveCaused(
 	}
 	const height = layerHeight(layer);
 	return height <= layerHeight('api-server') || lowest.some(part => height <= layerHeight(part.layer));
+}
+
+/**
+ * Objects change all the time. Beside a cause, one counts if it is named after the broken component, or if a finding is about it.
+ * Findings about objects are only effects of a fault that a host shows.
+ */
+function isInvolved({ name: label }: Change, { lowest }: Trouble, findings: readonly Finding[]): boolean {
+	const name = label.slice(label.lastIndexOf('/') + 1);
+	const isSubject = findings.some(({ subject }) => subject.kind === 'object' && subject.name === name);
+	return (
+		lowest.some(({ component }) => name.includes(component)) ||
+		(isSubject && !lowest.some(({ isObserved }) => isObserved))
+	);
 }
 
 /** The error that recurs, what differs, and what changed. A lead without facts is left out. */

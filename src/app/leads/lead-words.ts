@@ -5,7 +5,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { describeChange, type ChangeGroup } from '../recent-changes.ts';
 import { isMasked } from '../../base/masks.ts';
-import type { Difference } from './compare-sheets.ts';
+import { fillAlias, type Difference } from './compare-sheets.ts';
 import type { LoggedError, Setting } from './lead-source.ts';
 
 const maxErrorLength = 500;
@@ -65,7 +65,9 @@ export function toDifferenceItem(first: Difference, others: readonly Difference[
 	const peerFile = peers[0] && (expected ?? peers[0].home)?.location?.file;
 	const [value, usual] = [showValue(own), showValue(expected)];
 	return {
-		text: sheet.listsFiles ? describeFile(first, namesOf(nodes)) : describeSetting(first, namesOf(nodes)),
+		text: sheet.listsFiles
+			? describeFile(first, namesOf(nodes))
+			: fillAlias(describeSetting(first, namesOf(nodes)), first, nodes),
 		...(sheet.component !== '' && { component: sheet.component }),
 		nodes,
 		...(location && { location }),

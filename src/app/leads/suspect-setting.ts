@@ -6,7 +6,7 @@ import { listInterruptedAt } from '../../etcd/analysis/votes.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { findRecentChanges } from '../recent-changes.ts';
-import { neutralize, ownAlias, type Difference } from './compare-sheets.ts';
+import { fillAlias, neutralize, ownAlias, type Difference } from './compare-sheets.ts';
 import { findDifferences, isChanged, isKeyQuoted, isValueQuoted } from './differences.ts';
 import type { LeadSource, Part } from './lead-source.ts';
 import { toDifferenceItem } from './lead-words.ts';
@@ -137,9 +137,7 @@ function weigh(difference: Difference, cause: ExplainedCause, errors: readonly s
 
 function describeSuspect(item: LeadItem, difference: Difference): Omit<Suspect, 'interrupts'> {
 	const { text, location, nodes = [] } = item;
-	const alias =
-		nodes.length === 1 && item.expected?.split(ownAlias).length === 2 ? findUsedAlias(difference) : undefined;
-	const correction = describeCorrection(item, difference).replaceAll(ownAlias, alias ?? ownAlias);
+	const correction = fillAlias(describeCorrection(item, difference), difference, nodes);
 	const sentences = [
 		correction,
 		...(correction.includes(ownAlias) ? [t('{0} stands for the name or address of the node.', ownAlias)] : []),
@@ -147,13 +145,6 @@ function describeSuspect(item: LeadItem, difference: Difference): Omit<Suspect, 
 		...(nodes.length > 1 ? [t('Change one node at a time.')] : []),
 	];
 	return { evidence: t('This difference fits the error: {0}', text), advice: sentences.join(' '), location };
-}
-
-/** A node has several names and addresses, so only the present value shows which one is meant. Only IPv4 fits into every URL as it is. */
-function findUsedAlias({ own, sheet }: Difference): string | undefined {
-	const isUsed = (alias: string): boolean => neutralize(own?.value ?? '', { aliases: [alias] }).includes(ownAlias);
-	const [only, ...others] = new Set(sheet.aliases.filter(isUsed));
-	return others.length === 0 && /^[\d.]+$/.test(only ?? '') ? only : undefined;
 }
 
 function describeCorrection(

@@ -2,13 +2,13 @@ import { logRow, type JudgedFiles } from '../../app/text/judge-files.ts';
 import { t } from '../../base/localize.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { jsonReportOf } from '../../report/json.ts';
-import { toFindingsText } from '../../report/text.ts';
+import { fitsScreen, toFindingsText } from '../../report/text.ts';
 import { compareDisks, type DiskComparison } from '../../storage/analysis/disk-comparison.ts';
 import { diskLabel, etcdDisksOf } from '../../storage/analysis/disks.ts';
 import { cardText, jsonLine } from '../../storage/inspect/inspect-text.ts';
 import { summary } from '../../storage/inspect/summary.ts';
 
-/** With more logs, or with several and a cause, the text has one line about all of them, and one entry for each check. */
+/** With more logs, or with several and a cause or a long report, the text has one line about all of them, and one entry for each check. */
 const maxListedLogs = 3;
 
 const logColumns = () => ({
@@ -26,7 +26,10 @@ export function judgedText({ rows, disks, logs, report }: JudgedFiles, details =
 		cardText(summary.columns(), rows.length > 1 ? { path: disk.document, ...rows[index] } : (rows[index] ?? {})),
 	);
 	const isAboutCause = !details && Boolean(report.causes?.length);
-	const isBrief = !details && logs.length > (isAboutCause ? 1 : maxListedLogs);
+	const isBrief =
+		!details &&
+		logs.length > 1 &&
+		(isAboutCause || logs.length > maxListedLogs || !fitsScreen(toFindingsText(report, {})));
 	const ofLogs = isBrief
 		? [`${t('Read {0} logs. Use --details to list them, and all findings.', logs.length)}\n`]
 		: (isAboutCause ? [] : logs).map(log => cardText(logColumns(), { ...logRow(log), log: nameOfLog(log.document) }));

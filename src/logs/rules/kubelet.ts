@@ -178,7 +178,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			variants: [
 				{
 					id: 'kubelet-manifest-refused',
-					pattern: /(invalid pod: .*)/,
+					pattern: /invalid pod: \[?(.*?)\]?(?= path="|$)/m,
 					layer: 'setup',
 					target: 'file',
 					counts: 'while-logged',

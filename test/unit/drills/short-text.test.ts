@@ -25,11 +25,29 @@ describe('The text of a report that would not fit a screen', function () {
 	});
 
 	it('keeps the steps of a last cause that warn of a restore, with the known hosts', async () => {
-		assert.match(await print('etcd-1-037', 'ssh'), /Do not restore a snapshot yet.*"host": "10\.78\.0\.11"/);
+		assert.match(await print('etcd-1-035', 'node'), /Do not restore a snapshot yet.*"host": "10\.78\.0\.11"/);
 	});
 
 	it('says once what is the same on several hosts', async () => {
 		assert.equal((await print('etcd-1-031', 'ssh')).match(/No route to host/g).length, 1);
+	});
+
+	it('has no further cause for members whose hosts each show why they stopped', async () => {
+		const text = await print('etcd-1-037', 'ssh');
+		assert.match(text, /peer\.key does not exist.* 2\. .*discovery-fallback/);
+		assert.doesNotMatch(text, /Members are not running/);
+	});
+
+	it('prints the same steps of two causes once', async () => {
+		const text = await print('etcd-1-017', 'saved');
+		assert.match(text, /1\. Host lacks .*`ip address`.* 2\. Host lacks .*→ Follow the steps of cause 1 /);
+		assert.equal(text.match(/`ip address`/g).length, 1);
+		assert.equal((await print('etcd-1-017', 'saved', '--details')).match(/`ip address`/g).length, 2);
+	});
+
+	it('has one entry for each check of several logs without a cause', async () => {
+		assert.equal((await print('etcd-1-009', 'saved')).match(/\[log\/peer-lost\]/g).length, 1);
+		assert.ok((await print('etcd-1-009', 'saved', '--details')).match(/\[log\/peer-lost\]/g).length > 1);
 	});
 
 	it('does not say that the log which shows the cause does not count', async () => {
@@ -41,7 +59,7 @@ describe('The words of a report', function () {
 	this.timeout(60_000);
 
 	it('quote a line without the fields of its logger, from a pod as from a file', async () => {
-		assert.match(await print('kubeadm-8-007', 'kubeconfig'), /StatefulSet: Unauthorized type=/);
+		assert.match(await print('kubeadm-8-007', 'kubeconfig'), /StatefulSet: Unauthorized → /);
 		assert.match(await print('etcd-1-052', 'saved'), /remote-addr="10\.78\.0\.12:46404" saved\/etcd-3\.log:300/);
 	});
 
@@ -56,6 +74,64 @@ describe('The words of a report', function () {
 		assert.match(
 			await print('etcd-1-036', 'saved'),
 			/`quorum diagnose --endpoints (?:http:\/\/10\.78\.0\.1\d:2379[,`]){3}/,
+		);
+	});
+});
+
+describe('The first line without a cause', function () {
+	this.timeout(60_000);
+
+	it('begins with an error, before what works', async () => {
+		assert.match(await print('kubeadm-2-006', 'kubeconfig'), /^Error: Only 1 of 3 API servers .* The API server works/);
+		assert.match(await print('kubeadm-4-016', 'saved'), /^Error: Node\/cp-1 has no pod .* Ready when collected/);
+	});
+
+	it('keeps the state before a warning', async () => {
+		assert.match(await print('kubeadm-2-009', 'kubeconfig'), /^The API server works, .* Warning: /);
+	});
+
+	it('counts what was not ready in saved output', async () => {
+		assert.match(await print('kubeadm-2-005', 'saved'), /^Not ready when collected: 1 of 12 pods\./);
+	});
+});
+
+describe('A report with a reason', function () {
+	this.timeout(60_000);
+
+	it('leaves the infos, and the members of a sound etcd, to --details', async () => {
+		const rest = /control-plane-node-count|Members:/;
+		assert.doesNotMatch(await print('kubeadm-4-016', 'ssh'), rest);
+		assert.match(await print('kubeadm-4-016', 'ssh', '--details'), /control-plane-node-count.*Members:/);
+		assert.match(await print('etcd-1-066', 'ssh'), /Members:/);
+	});
+
+	it('lists no change of an object that the fault does not involve', async () => {
+		for (const [name, access] of [
+			['kubeadm-4-022', 'ssh'],
+			['kubeadm-8-007', 'kubeconfig'],
+		]) {
+			assert.doesNotMatch(await print(name, access, '--details'), /Recent changes:/);
+		}
+	});
+
+	it('lists only the changes of the broken component if the closest one is among them', async () => {
+		assert.match(
+			await print('kubeadm-2-006', 'node'),
+			/Recent changes: \S+apiserver\.yaml on cp-2 changed 2 min ago\./,
+		);
+	});
+
+	it('has no field of a logger in its first line', async () => {
+		assert.match(
+			await print('kubeadm-2-006', 'node'),
+			/a manifest: spec\.containers\[0\]\.image: Required value\. The/,
+		);
+	});
+
+	it('has the address of the node in what kubeadm would set', async () => {
+		assert.match(
+			await print('kubeadm-8-028', 'ssh'),
+			/kubeadm sets https:\/\/127\.0\.0\.1:2379,https:\/\/10\.78\.0\.11:2379/,
 		);
 	});
 });

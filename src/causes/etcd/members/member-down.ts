@@ -1,5 +1,5 @@
 import type { Candidate } from '../../../engine/candidate.ts';
-import { listEtcdAt } from '../../../engine/component.ts';
+import { listEtcdAt, type Component } from '../../../engine/component.ts';
 import { installationOf } from '../../../procedures/find-installation.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { findHistory, type HistoryFacts } from '../../../etcd/analysis/history/member-history.ts';
@@ -17,6 +17,7 @@ import {
 	titleDown,
 } from '../../../etcd/analysis/links/describe-absence.ts';
 import { peerEvidence, usesPeerTls } from '../../../etcd/analysis/peer-reach.ts';
+import { findHostState } from '../../../etcd/analysis/process/running-flags.ts';
 import { isReadyOnHost, isRunning } from '../../../etcd/analysis/process/running-member.ts';
 import { outageSymptoms } from '../../../etcd/analysis/symptoms.ts';
 import { areAllVoters } from '../../../etcd/analysis/whole-cluster.ts';
@@ -107,6 +108,7 @@ export default cause({
 			breaks: down.flatMap(each => listEtcdAt(listAddresses(each, facts))),
 			// The cause on its host follows from this one if a member only hangs.
 			...(hanging.length === 0 && { followsFrom: other => explainsAll(other, down, isLost) }),
+			misses: listStoppedOnHosts(down, facts),
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -125,6 +127,15 @@ function explainsAll(
 		? !isFallback
 		: !isLost && proposed.leadsTo?.includes('etcd/member-down') === true;
 	return hasReason && down.every(each => findingsOfMember(findings, each).length > 0);
+}
+
+/** The etcd of each member on its host. Empty unless all have stopped, and all their hosts were read. */
+function listStoppedOnHosts(down: readonly FailedReply[], facts: Partial<Facts>): Component[] {
+	const nodes = down.flatMap(member => {
+		const state = findHostState(member, facts);
+		return state?.nodeName ?? facts.hosts?.find(host => 'state' in host && host.state === state)?.name ?? [];
+	});
+	return isStopped(down) && nodes.length === down.length ? nodes.map(node => ({ program: 'etcd', node })) : [];
 }
 
 /** Hosts with ports, as the logs of clients and peers have them. */
