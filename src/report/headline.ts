@@ -44,7 +44,12 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	if (line.problem && !(openError !== undefined && line.problem.check.startsWith('log/'))) {
 		const problem = briefProblem(line.problem, explained.members ?? []);
 		const sentence = line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem);
-		sentences.splice(beginsWithProblem(line) ? 0 : sentences.length, 0, sentence);
+		if (beginsWithProblem(line)) {
+			// A message can end with a quoted error.
+			sentences.unshift(/[.。)）]$/.test(sentence) ? sentence : t('{0}.', sentence));
+		} else {
+			sentences.push(sentence);
+		}
 	}
 	if (openError !== undefined) {
 		sentences.push(openError);

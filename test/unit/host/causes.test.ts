@@ -859,7 +859,10 @@ describe('What the cluster and a log say about a host', () => {
 			Object.assign(found(part(state, 'kube-apiserver').health), { outcome: 'failing', detail: '[-]etcd failed' });
 		});
 		assert.deepEqual(causes, []);
-		assert.match(summary, /^etcd works\. A health check failed for an unknown reason: kube-apiserver on cp3/);
+		assert.match(
+			summary,
+			/^Error: kube-apiserver on cp3 runs, .*etcd failed\. etcd works\. A health check failed for an unknown reason: kube-apiserver on cp3/,
+		);
 	});
 
 	it('blames no other node whose API server is unready for a moment', async () => {
