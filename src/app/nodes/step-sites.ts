@@ -64,8 +64,9 @@ function findMember(member: StepMember, { hosts = [], nodes }: Partial<Facts>): 
 		listed.find(({ metadata: { annotations = {} } }) =>
 			['k3s', 'rke2'].some(program => annotations[`etcd.${program}.cattle.io/node-name`] === name),
 		) ?? listed.find(each => addressesOf(each).includes(address ?? ''));
-	const nodeName =
-		node?.metadata.name ?? machine?.state.nodeName ?? (/^\w[\w.-]*$/.test(name) ? nodeOfMember(name) : 'NODE');
+	// A member without a known name is called by its address, which says nothing about the name of its Node.
+	const isNamed = name !== address && /^\w[\w.-]*$/.test(name);
+	const nodeName = node?.metadata.name ?? machine?.state.nodeName ?? (isNamed ? nodeOfMember(name) : 'NODE');
 	const target = { component: 'etcd', name, host: hostOf(member), node: nodeName, address };
 	return { target: { ...target, id: /^[0-9a-f]+$/.test(id) ? id : undefined }, machine, node };
 }
