@@ -3,6 +3,8 @@ export interface Component {
 	readonly program: string;
 	/** The name of its node, or in a log its address. Missing if the evidence does not say where it runs. */
 	readonly node?: string | undefined;
+	/** For one that is missed: a cause that does not know why it fails has no better steps, so it does not account for it. */
+	readonly needsReason?: true;
 }
 
 /** The programs without which another one does not respond. A client is in no list, so it explains no server. */

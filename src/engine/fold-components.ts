@@ -14,8 +14,9 @@ export function foldByComponents(candidates: readonly Candidate[]): Candidate[] 
 			misses.length > 0 ? [...remaining].sort(([, a], [, b]) => Number(a.isFallback) - Number(b.isFallback)) : [];
 		const roots = misses.map(missed =>
 			others.find(
-				([other, { proposed }]) =>
+				([other, { proposed, isFallback }]) =>
 					other !== index &&
+					!(missed.needsReason && isFallback) &&
 					canLeadTo(proposed.span, span) &&
 					proposed.breaks?.some(broken => accountsFor(broken, missed)),
 			),

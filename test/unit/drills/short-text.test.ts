@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { unpackEvidence } from '../../drills/replay.ts';
+import { replayEvidence, unpackEvidence } from '../../drills/replay.ts';
 import { keptFolder, readDrill } from '../../drills/store.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
@@ -36,6 +36,16 @@ describe('The text of a report that would not fit a screen', function () {
 		const text = await print('etcd-1-037', 'ssh');
 		assert.match(text, /peer\.key does not exist.* 2\. .*discovery-fallback/);
 		assert.doesNotMatch(text, /Members are not running/);
+	});
+
+	it('keeps the steps for a lost quorum if one host shows no reason', async () => {
+		const recording = JSON.parse(readDrill(keptFolder, 'etcd-1-037').evidence['ssh'].recording);
+		const [etcd] = recording.facts.hosts[1].state.components;
+		etcd.log.lines = [];
+		Object.assign(etcd.unit, { result: 'success', exitStatus: 0 });
+		const { report } = await replayEvidence({ recording: JSON.stringify(recording) });
+		const down = report.causes?.find(({ cause }) => cause === 'etcd/member-down');
+		assert.match(down?.action ?? '', /again with the existing data.*Do not restore a snapshot yet/);
 	});
 
 	it('prints the same steps of two causes once', async () => {

@@ -135,7 +135,9 @@ function listStoppedOnHosts(down: readonly FailedReply[], facts: Partial<Facts>)
 		const state = findHostState(member, facts);
 		return state?.nodeName ?? facts.hosts?.find(host => 'state' in host && host.state === state)?.name ?? [];
 	});
-	return isStopped(down) && nodes.length === down.length ? nodes.map(node => ({ program: 'etcd', node })) : [];
+	return isStopped(down) && nodes.length === down.length
+		? nodes.map(node => ({ program: 'etcd', node, needsReason: true }))
+		: [];
 }
 
 /** Hosts with ports, as the logs of clients and peers have them. */
