@@ -142,7 +142,7 @@ export function* keptHistory(
 	// Read first: what etcd writes meanwhile is in the WAL too.
 	const consistentIndex = store.consistentIndex();
 	const index = yield* indexKeys(store, { maxChanges });
-	const writes = yield* loggedWrites(wal);
+	const writes = yield* loggedWrites(wal, consistentIndex);
 	const failed: LoggedChange[] = [];
 	const newestOf = (key: string) => index.keys.get(key)?.changes[0];
 	const dated = datedChanges(writes, newestOf, consistentIndex, write => failed.push(write));

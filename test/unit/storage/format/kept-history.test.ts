@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { datedChanges } from '../../../../src/storage/format/dated-changes.ts';
 import { loggedWrites } from '../../../../src/storage/format/logged-changes.ts';
 import { readerOf } from '../../../../src/storage/format/reader.ts';
+import { DamageLog } from '../../../../src/storage/format/damage.ts';
+import { recordsOf } from '../../../../src/storage/format/wal/wal-record.ts';
 import { backupHistory, compactedBytes, finished, walBytes, walName } from '../../../support/kubernetes-backup.ts';
 
 describe('the history of the keys of an API server', () => {
@@ -40,6 +42,16 @@ describe('the history of the keys of an API server', () => {
 				assert.equal(known?.isTombstone, change.isDelete, `${change.key} at ${revision}, from entry ${first}`);
 			}
 		}
+	});
+
+	it('has the last write of the WAL if only the database shows that it was committed', () => {
+		const read = (bytes: Uint8Array, consistentIndex?: number) =>
+			finished(loggedWrites([{ name: walName, sequence: 0, firstIndex: 0, reader: readerOf(bytes) }], consistentIndex));
+		const last = read(walBytes).findLast(write => 'offset' in write);
+		const after = [...recordsOf(readerOf(walBytes), new DamageLog())].find(({ offset }) => offset > last.offset);
+		const unflushed = walBytes.subarray(0, after.offset);
+		const hasLast = (consistentIndex: number) => read(unflushed, consistentIndex).at(-1).index === last.index;
+		assert.deepEqual([last.index - 1, last.index, last.index + 1].map(hasLast), [false, true, false]);
 	});
 
 	it('leaves out what is before damage in the WAL, and all of a WAL that ends before the compaction', () => {
