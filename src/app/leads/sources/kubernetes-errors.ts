@@ -1,7 +1,9 @@
 import { memoize } from '../../../base/memoize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
+import { explainRun } from '../../../host/analysis/last-log.ts';
 import { isAuthorizationError } from '../../../kubernetes/analysis/components/kubelet-errors.ts';
 import { lookUp } from '../../../kubernetes/analysis/lookup.ts';
+import { staticComponents } from '../../../kubernetes/analysis/pods.ts';
 import { hasPassed } from '../../../kubernetes/analysis/recovery.ts';
 import { lastErrorIn } from '../../../kubernetes/analysis/applications/last-error.ts';
 import { eventsOf, type KubeEvent } from '../../../kubernetes/events/events.ts';
@@ -41,9 +43,18 @@ function readPodLogs(
 		]);
 		const where = { component, node, source };
 		const recurring = readLogErrors(lines, { program: container, now });
-		const line = recurring.length === 0 ? lastErrorIn(lines, container) : undefined;
+		const line = recurring.length === 0 ? findLastError(lines, container) : undefined;
 		return line === undefined ? recurring.map(error => ({ ...where, ...error })) : [{ ...where, line, count: 1 }];
 	});
+}
+
+/** A healthy control plane also logs single errors, some of them about a diagnosis. As on a host, one counts if it ended the run. */
+function findLastError(lines: readonly string[], container: string): string | undefined {
+	if (!staticComponents.some(each => each === container)) {
+		return lastErrorIn(lines, container);
+	}
+	const { lastError, ending } = explainRun(lines, container);
+	return ending === 'error' ? lastError : undefined;
 }
 
 const groupWarnings = memoize((objects: readonly KubeObject[]) =>
