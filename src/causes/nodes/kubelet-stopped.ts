@@ -16,12 +16,15 @@ import {
 	nodeSymptoms,
 	stoppedBy,
 } from '../../kubernetes/analysis/node-symptoms.ts';
+import { isAuthorizationError } from '../../kubernetes/analysis/components/kubelet-errors.ts';
 import { runsEtcd } from '../../kubernetes/analysis/nodes.ts';
 import { acceptsWrites } from '../../kubernetes/analysis/state.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
-import { manual, onHost } from '../../model/action.ts';
+import { manual, onHost, type ManualStep } from '../../model/action.ts';
+import type { Candidate, Proposed } from '../../engine/candidate.ts';
+import type { Finding } from '../../model/finding.ts';
 
 /** More nodes have a common reason, which these show. */
 const maxHosts = 3;
@@ -56,6 +59,16 @@ export default manualCause({
 		}
 		const lead = t('If the kubelet does not run after that is fixed, start it.');
 		const symptoms = findings.filter(({ check }) => nodeSymptoms.includes(check));
+		const refusing = podLogs.filter(({ lines }) => lines.some(isAuthorizationError)).map(log => nodeOfLog(log, pods));
+		const running = late.filter(
+			node =>
+				conditionOf(node, 'Ready')?.status === 'Unknown' &&
+				!stopped.includes(node) &&
+				!refusing.includes(node.metadata.name),
+		);
+		if (running.length > 0) {
+			yield pointToRunning(running, symptoms);
+		}
 		// A workload can have pods on several workers. Each etcd member has its own place in the order of actions, unless
 		// all kubelets have stopped, which is one fault. A host that was read replaces only the cause of its own node.
 		const areAll = stopped.length === nodes.objects.length;
@@ -68,19 +81,14 @@ export default manualCause({
 		};
 		for (const group of Map.groupBy(stopped, findGroup).values()) {
 			const names = group.map(({ metadata }) => metadata.name);
-			const [name = ''] = names;
-			const workers = group.filter(node => !runsEtcd(node)).slice(0, maxHosts);
-			const hosts = [...group.filter(runsEtcd), ...workers].map(({ metadata }) => metadata.name);
+			const hosts = chooseHosts(group);
 			const ready = group[0] && conditionOf(group[0], 'Ready');
 			const dependents = dependentsOf(facts, findings, group);
 			const workloads = stoppedBy(facts, group, dependents.workloads);
 			const own = symptoms.filter(finding => names.some(each => aboutNode(finding, each)));
 			yield {
 				...(!areBarePods(workloads) && { effect: t('Pods of {0} are missing', workloadsInWords(workloads)) }),
-				because:
-					names.length === 1
-						? t('the kubelet on {0} has stopped reporting', name)
-						: t('the kubelets on {0} have stopped reporting', namesOf(names)),
+				because: describeSilence(names),
 				evidence: [
 					ready?.status === 'Unknown' && ready.lastTransitionTime !== ''
 						? t('Its last report was before {0}. Containers on the node may still run.', ready.lastTransitionTime)
@@ -110,3 +118,38 @@ export default manualCause({
 		}
 	},
 });
+
+/** A kubelet remembers for five minutes who may read its logs, so it returns them even if it has lost its API server. */
+function pointToRunning(nodes: readonly KubeObject[], symptoms: readonly Finding[]): Proposed<ManualStep> {
+	const names = nodes.map(({ metadata }) => metadata.name);
+	return {
+		because: describeSilence(names),
+		evidence: [
+			t('The kubelet still returns logs on {0}, so it runs. It may not reach its API server.', namesOf(names)),
+		],
+		action: [diagnoseHosts(t('Find the first part of the node that fails.'), chooseHosts(nodes))],
+		impact: 'redundancy',
+		isFallback: true,
+		isPointer: true,
+		misses: names.map(node => ({ program: 'kube-apiserver', node })),
+		followsFrom: other => names.every(name => breaksMember(other, name)),
+		reliesOn: { nodes: names, silentKubelets: names },
+		explains: symptoms.filter(finding => names.some(name => aboutNode(finding, name))),
+	};
+}
+
+/** The API server of a node uses the etcd member beside it. */
+function breaksMember({ proposed, findings }: Candidate, node: string): boolean {
+	return proposed.impact !== 'load' && findings.some(each => each.subject.kind === 'member' && aboutNode(each, node));
+}
+
+function describeSilence(names: readonly string[]): string {
+	return names.length === 1
+		? t('the kubelet on {0} has stopped reporting', namesOf(names))
+		: t('the kubelets on {0} have stopped reporting', namesOf(names));
+}
+
+function chooseHosts(nodes: readonly KubeObject[]): string[] {
+	const workers = nodes.filter(node => !runsEtcd(node)).slice(0, maxHosts);
+	return [...nodes.filter(runsEtcd), ...workers].map(({ metadata }) => metadata.name);
+}

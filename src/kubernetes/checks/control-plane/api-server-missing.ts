@@ -2,12 +2,16 @@ import { check } from '../../../engine/check.ts';
 import { isControlPlane, labelsOf } from '../../analysis/nodes.ts';
 import { isRenewedWithin } from '../../analysis/leases.ts';
 import { t } from '../../../base/localize.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { onNode } from '../../../procedures/node-remedies.ts';
 
 /** Clients do not notice while another API server is available, but the next failure is an outage. */
 export default check({
 	id: 'kubernetes/api-server-missing',
 	title: 'API server is missing on a control plane node',
-	remedy: 'Check the kube-apiserver static pod on the affected node.',
+	remedy: onNode(
+		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It finds the lowest layer that is broken.',
+	),
 	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['leases', 'nodes', 'now'],
@@ -33,8 +37,15 @@ export default check({
 		}
 		const alive = identities.filter(lease => isRenewedWithin(leases, lease, now, staleSeconds * 1000));
 		if (alive.length < controlPlane.length) {
+			const hosts = alive.map(lease => labelsOf(lease)['kubernetes.io/hostname']?.toLowerCase());
+			const missing = controlPlane.map(({ metadata }) => metadata.name).filter(name => !hosts.includes(name));
+			const counts = [alive.length, controlPlane.length] as const;
 			yield {
-				message: t('Only {0} of {1} API servers renew their lease.', alive.length, controlPlane.length),
+				// Nodes can have other names than their hosts.
+				message:
+					missing.length === controlPlane.length - alive.length
+						? t('Only {0} of {1} API servers renew their lease (missing: {2}).', ...counts, namesOf(missing))
+						: t('Only {0} of {1} API servers renew their lease.', ...counts),
 				subject: { kind: 'cluster' },
 			};
 		}
