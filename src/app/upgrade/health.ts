@@ -1,6 +1,5 @@
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
-import { namesOf } from '../../base/name-list.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { describeUnseen, toItem, type Upgrade, type UpgradeResult } from './upgrade.ts';
 
@@ -46,10 +45,12 @@ export function* checkHealth(upgrade: Upgrade): Generator<UpgradeResult> {
 	if (first !== undefined) {
 		yield { ...toReview, message: t('Further errors in the cluster: {0}. The first: {1}', otherErrors.length, first) };
 	}
-	const { anomalies } = upgrade.diagnosis;
-	if (anomalies) {
-		const programs = namesOf(anomalies.items.flatMap(({ component }) => component ?? []));
-		yield { ...toReview, message: t('Errors go on in the log of {0}, and Quorum cannot explain them.', programs) };
+	const { items: [anomaly] = [], total = 0 } = upgrade.diagnosis.anomalies ?? {};
+	if (anomaly) {
+		// It can have ended by the next diagnosis.
+		const message = t('Errors that Quorum cannot explain: {0}. The first: {1}', total, anomaly.text);
+		const { source } = anomaly;
+		yield { ...toReview, message, ...(source && { remedy: t('Read its log before you decide: `{0}`', source) }) };
 	}
 	const { etcdAccess, hosts } = upgrade.facts;
 	const hasOnlyApi = etcdAccess?.used === 'api' && etcdAccess.distribution === 'kubeadm' && !hosts;

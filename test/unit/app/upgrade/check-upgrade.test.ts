@@ -176,10 +176,10 @@ describe('the check of an upgrade of a recorded cluster, with edited facts', () 
 
 	it('does not say yes while a component logs an error that nothing explains', () => {
 		assert.equal(checkEdited(report => report).answer, 'yes');
-		const anomalies = { total: 1, items: [{ text: 'Could not balance', component: 'kube-proxy' }] };
+		const anomalies = { total: 1, items: [{ text: 'Could not balance', source: 'kubectl logs kube-proxy-a' }] };
 		const { answer, text } = checkEdited(report => ({ ...report, anomalies }));
 		assert.equal(answer, 'unknown');
-		assert.match(text, /log of kube-proxy/);
+		assert.match(text, /cannot explain: 1\. The first: Could not balance[^]*kubectl logs kube-proxy-a/);
 	});
 
 	it('leaves the decision about an error outside the control plane to the user', () => {
