@@ -156,7 +156,8 @@ describe('The connections between hosts with real etcd, systemd and sshd @alone 
 		await restart();
 		const { report, connections } = await overSsh();
 		assert.match(report.summary ?? '', /certificate|peer\.crt/);
-		assert.equal(connections.find(({ url }) => url === 'https://cp-3.test:2380').outcome, 'untrusted');
+		const connection = connections.find(({ url }) => url === 'https://cp-3.test:2380');
+		assert.equal(connection.outcome, 'untrusted', JSON.stringify(connection));
 	});
 
 	describe('with only endpoints', () => {
