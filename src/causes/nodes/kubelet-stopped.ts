@@ -66,7 +66,7 @@ export default manualCause({
 				!stopped.includes(node) &&
 				!refusing.includes(node.metadata.name),
 		);
-		if (running.length > 0) {
+		if (running.length > 0 && acceptsWrites(facts)) {
 			yield pointToRunning(running, symptoms);
 		}
 		// A workload can have pods on several workers. Each etcd member has its own place in the order of actions, unless

@@ -416,7 +416,10 @@ describe('causes', () => {
 		}
 		const nodes = listingOf(nodeOf('m0'), nodeOf('m1', { states: { Ready: ['Unknown', 'NodeStatusUnknown'] } }));
 		assert.match(headline({ nodes }), /the kubelet on m1 has stopped reporting/);
-		assert.doesNotMatch(headline({ nodes, podLogs: logOf('ready') }), /kubelet/);
+		assert.doesNotMatch(
+			headline({ nodes, pods: { ...listingOf(...pods), cached: true }, podLogs: logOf('ready') }),
+			/kubelet/,
+		);
 		const refused = logOf(
 			'Internal error occurred: Authorization error (user=kube-apiserver-kubelet-client, verb=get)',
 		);
