@@ -35,7 +35,7 @@ export function findEndpointFault(
 			steps: [byHand(machine, t('Correct the name in DNS or in /etc/hosts.'), ['getent', 'hosts', host])],
 		};
 	}
-	const proved = tested && explainProved(tested, all);
+	const proved = tested && explainProved(tested, machine, all);
 	const { outcome, detail = '' } = health ?? {};
 	if (proved || (outcome !== 'refused' && outcome !== 'timeout' && outcome !== 'error')) {
 		return proved;
@@ -94,9 +94,9 @@ function findWorkingPort(server: string, all: readonly Machine[]): string | unde
 }
 
 /** `host/api-access-fails` judges certificates: it sees those that the running components use. */
-function explainProved(tested: HostConnection, all: readonly Machine[]): Fault | undefined {
+function explainProved(tested: HostConnection, machine: Machine, all: readonly Machine[]): Fault | undefined {
 	const faults = findConnectionFaults(all).filter(
-		fault => fault.connection.url === tested.url && !followsFromTarget(fault, all),
+		fault => hasSameServer(fault, tested, machine) && !followsFromTarget(fault, all),
 	);
 	const own = faults.find(({ connection }) => connection === tested);
 	const [alike] = groupByKind(faults.filter(({ kind, connection }) => kind === own?.kind && connection.isNeeded));
@@ -118,6 +118,12 @@ function explainProved(tested: HostConnection, all: readonly Machine[]): Fault |
 		steps: cureFaults(alike, all),
 		...explainClosed(alike, all),
 	};
+}
+
+/** The components of a control plane use the API server beside them, so one rule of a firewall blocks another URL on each node. */
+function hasSameServer({ from, connection }: ConnectionFault, tested: HostConnection, { name }: Machine): boolean {
+	const areLocal = connection.target === from.name && tested.target === name;
+	return connection.url === tested.url || (areLocal && findPort(connection.url) === findPort(tested.url));
 }
 
 /** A closed port also counts: a server that waits for etcd takes connections without a reply until it ends. */

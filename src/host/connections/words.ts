@@ -88,6 +88,10 @@ export function describePairs(faults: Faults): string {
 	const byTarget = Map.groupBy(faults, ({ connection }) => nameTarget(connection));
 	const sources = [...byTarget].map(([target, own]) => ({ target, from: own.map(({ from }) => from.name) }));
 	const names = new Set(sources.flatMap(({ target, from }) => [target, ...from]));
+	if (sources.every(({ target, from }) => from.every(name => name === target))) {
+		const hosts = namesOf([...names]);
+		return names.size === 1 ? t('from {0} to itself', hosts) : t('from {0} to themselves', hosts);
+	}
 	if (sources.length === names.size && sources.every(({ from }) => new Set(from).size === names.size - 1)) {
 		return t('between {0}', namesOf([...names]));
 	}

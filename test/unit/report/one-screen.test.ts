@@ -30,6 +30,12 @@ describe('The text for one fault', function () {
 		assert.deepEqual([count(text), count(toText(report, { details: true }))], [1, 5]);
 	});
 
+	it('has one step for nodes that cannot reach their own API servers', () => {
+		const { text } = judgeRecorded('kubeadm-2-001/ssh');
+		assert.match(text, /Allow TCP port 6443 from cp-2 and cp-3 to themselves\./);
+		assert.doesNotMatch(text, /from (cp-\d) to \1/);
+	});
+
 	const step = (host, more = {}) => ({ kind: 'run', text: 'Do it.', commands: ['true'], host, ...more });
 	for (const [name, steps] of Object.entries({
 		'have another command': [step('a'), step('b', { commands: ['false'] })],
