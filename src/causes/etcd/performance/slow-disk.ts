@@ -1,4 +1,5 @@
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
+import { watchOf } from '../../../etcd/analysis/counters.ts';
 import { findStalls } from '../../../etcd/analysis/history/disk-stalls.ts';
 import { backendCommit, stallMs, timeSpentOn, verySlowMs, walFsync } from '../../../etcd/analysis/latency.ts';
 import { requestsByResource } from '../../../etcd/analysis/load-by-resource.ts';
@@ -49,6 +50,8 @@ interface Disk {
 	/** For a disk that stalls, the length of a stall. */
 	readonly meanMs: number;
 	readonly sign: Finding;
+	/** Else the figures are those since the start, which do not say that clients wait now. */
+	readonly isInWindow: boolean;
 }
 
 type DiskFacts = Pick<Facts, 'metrics' | 'statuses'> & Partial<Pick<Facts, 'now' | 'alarms' | 'serializableReads'>>;
@@ -87,6 +90,9 @@ export default cause({
 			const failingReads = replies
 				.flatMap(reply => findingsOfMember(possible, reply))
 				.filter(({ check }) => check === 'etcd/read-fails');
+			const explains = followingFrom(possible, isSevere ? replies : mild.map(({ reply }) => reply), facts);
+			const isPresent =
+				group.some(({ isInWindow }) => isInWindow) || explains.some(({ severity }) => severity === 'error');
 			yield {
 				isFallback: isWeak,
 				// A process that waits for a CPU also measures some syncs as slow.
@@ -112,9 +118,9 @@ export default cause({
 					...(first.grade === 'stalls' ? [findWhatPauses(replies, isShared)] : []),
 					repair(first, group, facts),
 				],
-				impact: isLost ? 'outage' : isSevere ? 'workloads' : 'load',
+				impact: isLost ? 'outage' : isSevere && isPresent ? 'workloads' : 'load',
 				anchor: etcdFlagAnchor(['data-dir', 'wal-dir'], {}),
-				explains: followingFrom(possible, isSevere ? replies : mild.map(({ reply }) => reply), facts),
+				explains,
 			};
 		}
 	},
@@ -145,25 +151,26 @@ function diskOf(reply: Answered<MetricsWindow>, facts: DiskFacts, findings: read
 		find('etcd/slow-wal-fsync'),
 		find('etcd/slow-backend-commit'),
 	];
+	const isInWindow = watchOf(reply) !== undefined;
 	if (wal && isWalStalled(reply, { alarms: [], serializableReads: [], ...facts })) {
-		return { reply, grade: 'hangs', meanMs: 0, sign: wal };
+		return { reply, grade: 'hangs', meanMs: 0, sign: wal, isInWindow };
 	}
 	const [syncs, commits] = [timeSpentOn(reply, walFsync), timeSpentOn(reply, backendCommit)];
 	const isSevere = ({ meanMs, totalMs }: typeof syncs) => meanMs >= severeMs && totalMs >= severeTotalMs;
 	const stalls = wal && findStalls(reply, walFsync, stallMs, facts.now ?? 0);
 	const hasElections = findings.some(({ check }) => electionSymptoms.includes(check));
 	if (wal && stalls && (stalls.isFrequent || (hasElections && stalls.inWindow > 0))) {
-		return { reply, grade: 'stalls', meanMs: stalls.longestMs, sign: wal };
+		return { reply, grade: 'stalls', meanMs: stalls.longestMs, sign: wal, isInWindow: stalls.inWindow > 0 };
 	}
 	if (wal && isSevere(syncs)) {
-		return { reply, grade: 'writes', meanMs: syncs.meanMs, sign: wal };
+		return { reply, grade: 'writes', meanMs: syncs.meanMs, sign: wal, isInWindow };
 	}
 	// A commit consists of two syncs.
 	if (commit && isSevere({ ...commits, meanMs: commits.meanMs / 2 })) {
-		return { reply, grade: 'commits', meanMs: commits.meanMs, sign: commit };
+		return { reply, grade: 'commits', meanMs: commits.meanMs, sign: commit, isInWindow };
 	}
 	const sign = outlier ?? wal ?? (commits.meanMs >= verySlowMs ? commit : undefined);
-	return sign && { reply, grade: 'slow', meanMs: syncs.meanMs, sign };
+	return sign && { reply, grade: 'slow', meanMs: syncs.meanMs, sign, isInWindow };
 }
 
 function becauseOf({ grade, reply }: Disk, group: readonly Disk[], isLeader: boolean, isAlone: boolean): string {

@@ -71,7 +71,7 @@ export default check({
 		for (const stalls of stalling) {
 			yield {
 				message: describeStalls(stalls, limitMs),
-				severity: stalls.isFrequent ? 'error' : 'warning',
+				severity: stalls.isFrequent && stalls.inWindow > 0 ? 'error' : 'warning',
 				subject: subjectOf(stalls.reply),
 				anchor: etcdFlagAnchor(['wal-dir', 'data-dir'], stalls.reply),
 			};

@@ -142,6 +142,27 @@ describe('An early cause', () => {
 	});
 });
 
+describe('A disk that takes 2 s for each sync', () => {
+	const page = (syncs: number) =>
+		pageOf(
+			{
+				process_start_time_seconds: at(-day) / 1000,
+				etcd_disk_wal_fsync_duration_seconds_sum: 2 * syncs,
+				etcd_disk_wal_fsync_duration_seconds_count: syncs,
+			},
+			histogram('etcd_disk_wal_fsync_duration_seconds', { 2.048: syncs }),
+		);
+
+	it('sets the exit code only if the window shows that', () => {
+		const [present, past] = [page(55), undefined].map(second =>
+			judge({ metrics: each(index => metricsOf(page(50), second, index)) }),
+		);
+		assert.deepEqual([present.ids, past.ids], [['etcd/slow-disk'], ['etcd/slow-disk']]);
+		assert.match(past.line, /take 2 s for each write/);
+		assert.deepEqual([present.exitCode, past.exitCode], [1, 0]);
+	});
+});
+
 describe('A disk that stalls', () => {
 	/** Syncs of 2 to 4 s among fast ones: before the window, and in it. */
 	function stalls(uptime: number, before: number, inWindow: number, members = [0, 1, 2]) {
@@ -167,8 +188,9 @@ describe('A disk that stalls', () => {
 		);
 	});
 
-	it('is found if no stall falls into the window', () => {
-		const { line, causes } = stalls(120, 5, 0, [1]);
+	it('is found, but sets no exit code, if no stall falls into the window', () => {
+		const { line, causes, isUrgent, exitCode } = stalls(1000, 5, 0, [1]);
+		assert.deepEqual([isUrgent, exitCode, stalls(1000, 5, 1, [1]).exitCode], [false, 0, 1]);
 		assert.match(line, /the disk of m1 stalls/);
 		assert.doesNotMatch(causes[0]?.evidence.join() ?? '', /share/);
 	});
