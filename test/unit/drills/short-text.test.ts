@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { replayEvidence, unpackEvidence } from '../../drills/replay.ts';
 import { keptFolder, readDrill } from '../../drills/store.ts';
+import { judgeRecorded } from '../../support/judged-drills.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
@@ -92,7 +93,12 @@ describe('The first line without a cause', function () {
 	this.timeout(60_000);
 
 	it('begins with an error, before what works', async () => {
-		assert.match(await print('kubeadm-2-006', 'kubeconfig'), /^Error: Only 1 of 3 API servers .* The API server works/);
+		const beforeNodesAreMarked = ({ nodes, pods }) => {
+			for (const { status } of [...nodes.objects, ...pods.objects])
+				status.conditions = [{ type: 'Ready', status: 'True' }];
+		};
+		const { text } = judgeRecorded('kubeadm-2-006/kubeconfig', beforeNodesAreMarked);
+		assert.match(text.replace(/\s+/g, ' '), /^Error: Only 1 of 3 API servers .* The API server works/);
 		assert.match(await print('kubeadm-4-016', 'saved'), /^Error: Node\/cp-1 has no pod .* Ready when collected/);
 	});
 
