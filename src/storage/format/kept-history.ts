@@ -3,7 +3,7 @@ import { changesIn, indexKeys, type KeyIndex } from './key-index.ts';
 import type { KeyStore } from './key-store.ts';
 import type { KeyValue } from './key-value.ts';
 import { bytesOf, mapKeyOf } from './live-keys.ts';
-import { loggedValue, loggedWrites, type LoggedChange } from './logged-changes.ts';
+import { loggedValue, loggedWrites, type LoggedChange, type LoggedWrite } from './logged-changes.ts';
 import type { Revision } from './mvcc-revision.ts';
 import type { WalFile } from './wal/wal-log.ts';
 
@@ -142,9 +142,14 @@ export function* keptHistory(
 	// Read first: what etcd writes meanwhile is in the WAL too.
 	const consistentIndex = store.consistentIndex();
 	const index = yield* indexKeys(store, { maxChanges });
-	const writes = yield* loggedWrites(wal, consistentIndex);
+	const { writes, endsEarly } = yield* loggedWrites(wal, consistentIndex);
 	const failed: LoggedChange[] = [];
-	const newestOf = (key: string) => index.keys.get(key)?.changes[0];
+	// A revision of the database that is later than all that the WAL names can be of a write after its end.
+	const lastRevision = endsEarly ? findLastExpected(writes) : Infinity;
+	const newestOf = (key: string): number | undefined => {
+		const newest = index.keys.get(key)?.changes[0];
+		return newest !== undefined && newest <= lastRevision ? newest : undefined;
+	};
 	const dated = datedChanges(writes, newestOf, consistentIndex, write => failed.push(write));
 	const merged = new Map<string, readonly KeptChange[]>();
 	// Between the end of the WAL and the compaction, changes would be missing.
@@ -167,6 +172,10 @@ export function* keptHistory(
 		freed.set(key, [...found.values()]);
 	}
 	return new KeptHistory(store, index, { merged, freed, failed }, decrypt);
+}
+
+function findLastExpected(writes: readonly LoggedWrite[]): number {
+	return writes.reduce((last, write) => Math.max(last, 'revoked' in write ? 0 : (write.expected ?? 0)), 0);
 }
 
 /** Compacted changes that are still in the file, by key and revision. */

@@ -37,14 +37,17 @@ const maxFields = Infinity;
 /** 5 files of 64 MB have some 300,000 writes. Of more, the newest are kept. */
 const maxWrites = 1_000_000;
 
+export interface LoggedWrites {
+	readonly writes: readonly LoggedWrite[];
+	/** The database has entries that the WAL lacks, as in a copy of a running member. */
+	readonly endsEarly: boolean;
+}
+
 /**
  * Committed writes in log order, without entries that a new leader replaced. Skips those before a gap or damage. etcd flushes a new
  * commit index only with the next entry, so `consistentIndex`, the last entry that the database has, can be ahead of it.
  */
-export function* loggedWrites(
-	files: readonly WalFile[],
-	consistentIndex = 0,
-): Generator<undefined, readonly LoggedWrite[]> {
+export function* loggedWrites(files: readonly WalFile[], consistentIndex = 0): Generator<undefined, LoggedWrites> {
 	let writes: LoggedWrite[] = [];
 	let next = 0;
 	let commit = 0;
@@ -68,8 +71,9 @@ export function* loggedWrites(
 		}
 	}
 	// A database that is ahead of the whole WAL can be from a snapshot, which says nothing about these entries.
-	const committed = consistentIndex < next ? Math.max(commit, consistentIndex) : commit;
-	return writes.filter(({ index }) => index <= committed);
+	const endsEarly = consistentIndex >= next;
+	const committed = endsEarly ? commit : Math.max(commit, consistentIndex);
+	return { writes: writes.filter(({ index }) => index <= committed), endsEarly };
 }
 
 /** Nothing for a request that is not valid, which only a changed file can contain. */

@@ -4,7 +4,14 @@ import { loggedWrites } from '../../../../src/storage/format/logged-changes.ts';
 import { readerOf } from '../../../../src/storage/format/reader.ts';
 import { DamageLog } from '../../../../src/storage/format/damage.ts';
 import { recordsOf } from '../../../../src/storage/format/wal/wal-record.ts';
-import { backupHistory, compactedBytes, finished, walBytes, walName } from '../../../support/kubernetes-backup.ts';
+import {
+	backupBytes,
+	backupHistory,
+	compactedBytes,
+	finished,
+	walBytes,
+	walName,
+} from '../../../support/kubernetes-backup.ts';
 
 describe('the history of the keys of an API server', () => {
 	const truth = backupHistory();
@@ -30,7 +37,7 @@ describe('the history of the keys of an API server', () => {
 
 	it('dates changes also when the start of the WAL was purged', () => {
 		const files = [{ name: walName, sequence: 0, firstIndex: 0, reader: readerOf(walBytes) }];
-		const writes = finished(loggedWrites(files));
+		const { writes } = finished(loggedWrites(files));
 		for (let first = 1; first < 140; first += 7) {
 			const dated = datedChanges(
 				writes.filter(({ index }) => index >= first),
@@ -46,12 +53,32 @@ describe('the history of the keys of an API server', () => {
 
 	it('has the last write of the WAL if only the database shows that it was committed', () => {
 		const read = (bytes: Uint8Array, consistentIndex?: number) =>
-			finished(loggedWrites([{ name: walName, sequence: 0, firstIndex: 0, reader: readerOf(bytes) }], consistentIndex));
+			finished(loggedWrites([{ name: walName, sequence: 0, firstIndex: 0, reader: readerOf(bytes) }], consistentIndex))
+				.writes;
 		const last = read(walBytes).findLast(write => 'offset' in write);
 		const after = [...recordsOf(readerOf(walBytes), new DamageLog())].find(({ offset }) => offset > last.offset);
 		const unflushed = walBytes.subarray(0, after.offset);
 		const hasLast = (consistentIndex: number) => read(unflushed, consistentIndex).at(-1).index === last.index;
 		assert.deepEqual([last.index - 1, last.index, last.index + 1].map(hasLast), [false, true, false]);
+	});
+
+	it('gives no write another revision or value, wherever the WAL ends before the database', () => {
+		const ends = [...recordsOf(readerOf(walBytes), new DamageLog())].map(({ offset }) => offset);
+		for (const end of ends.filter((_, index) => index % 5 === 0)) {
+			for (const bytes of [backupBytes, compactedBytes]) {
+				const history = backupHistory(bytes, walBytes.subarray(0, end));
+				for (const name of history.names) {
+					for (const { main } of history.changes(name).filter(({ main }) => main >= history.oldest)) {
+						const [expected, actual] = [truth, history].map(each => each.at(name, main));
+						const place = `${name} at ${main}, with ${end} bytes`;
+						assert.equal(actual?.modRevision, expected?.modRevision, place);
+						assert.deepEqual(actual && Buffer.from(actual.value), expected && Buffer.from(expected.value), place);
+					}
+					const kept = truth.at(name, history.oldest)?.modRevision;
+					assert.equal(history.at(name, history.oldest)?.modRevision, kept, `${name}, with ${end} bytes`);
+				}
+			}
+		}
 	});
 
 	it('leaves out what is before damage in the WAL, and all of a WAL that ends before the compaction', () => {
