@@ -51,4 +51,11 @@ describe('A node that has lost its API server, with only a kubeconfig', () => {
 		assert.match(findMessage(undefined), /\(missing: cp2\)/);
 		assert.doesNotMatch(findMessage(renameHosts), /missing/);
 	});
+
+	it('is named in the remedy for its missing API server', () => {
+		const { remedy } = findingsOf(judgeRecorded('apiserver-flag').report).find(
+			({ check }) => check === 'kubernetes/api-server-missing',
+		);
+		assert.match(remedy, /`quorum diagnose --ssh cp2`/);
+	});
 });

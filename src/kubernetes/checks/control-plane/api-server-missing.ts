@@ -3,6 +3,8 @@ import { isControlPlane, labelsOf } from '../../analysis/nodes.ts';
 import { isRenewedWithin } from '../../analysis/leases.ts';
 import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
+import { diagnoseNodes } from '../../../procedures/diagnose-node.ts';
+import { inWords } from '../../../procedures/in-words.ts';
 import { onNode } from '../../../procedures/node-remedies.ts';
 
 /** Clients do not notice while another API server is available, but the next failure is an outage. */
@@ -24,7 +26,7 @@ export default check({
 			source: 'Twelve missed renewals; an API server renews its lease every 10 s',
 		},
 	},
-	*run({ leases, nodes, now }, { staleSeconds }) {
+	*run({ leases, nodes, now }, { staleSeconds }, at) {
 		const identities = leases.objects.filter(
 			lease =>
 				lease.metadata.namespace === 'kube-system' &&
@@ -40,13 +42,16 @@ export default check({
 			const hosts = alive.map(lease => labelsOf(lease)['kubernetes.io/hostname']?.toLowerCase());
 			const missing = controlPlane.map(({ metadata }) => metadata.name).filter(name => !hosts.includes(name));
 			const counts = [alive.length, controlPlane.length] as const;
+			// Nodes can have other names than their hosts.
+			if (missing.length !== controlPlane.length - alive.length) {
+				yield { message: t('Only {0} of {1} API servers renew their lease.', ...counts), subject: { kind: 'cluster' } };
+				return;
+			}
+			const targets = missing.map(name => ({ component: 'kube-apiserver', name }));
 			yield {
-				// Nodes can have other names than their hosts.
-				message:
-					missing.length === controlPlane.length - alive.length
-						? t('Only {0} of {1} API servers renew their lease (missing: {2}).', ...counts, namesOf(missing))
-						: t('Only {0} of {1} API servers renew their lease.', ...counts),
+				message: t('Only {0} of {1} API servers renew their lease (missing: {2}).', ...counts, namesOf(missing)),
 				subject: { kind: 'cluster' },
+				remedy: inWords(diagnoseNodes(at, targets)),
 			};
 		}
 	},
