@@ -195,6 +195,12 @@ describe('A disk that stalls', () => {
 		assert.doesNotMatch(causes[0]?.evidence.join() ?? '', /share/);
 	});
 
+	it('is named before the elections of a young process, also if no stall falls into the window', () => {
+		const { line, ids } = stalls(120, 5, 0, [1]);
+		assert.match(line, /the disk of m1 stalls/);
+		assert.deepEqual(ids, ['etcd/slow-disk']);
+	});
+
 	it('can wait after its first stall', () => {
 		const { ids, isUrgent } = stalls(day, 0, 1, [1]);
 		assert.deepEqual([ids, isUrgent], [['etcd/slow-disk'], false]);
