@@ -121,9 +121,14 @@ function explainProved(tested: HostConnection, machine: Machine, all: readonly M
 }
 
 /** The components of a control plane use the API server beside them, so one rule of a firewall blocks another URL on each node. */
-function hasSameServer({ from, connection }: ConnectionFault, tested: HostConnection, { name }: Machine): boolean {
+function hasSameServer(
+	{ kind, from, connection }: ConnectionFault,
+	tested: HostConnection,
+	{ name }: Machine,
+): boolean {
 	const areLocal = connection.target === from.name && tested.target === name;
-	return connection.url === tested.url || (areLocal && findPort(connection.url) === findPort(tested.url));
+	const isBlocked = kind === 'refused' || kind === 'rejected' || kind === 'dropped';
+	return connection.url === tested.url || (isBlocked && areLocal && findPort(connection.url) === findPort(tested.url));
 }
 
 /** A closed port also counts: a server that waits for etcd takes connections without a reply until it ends. */
