@@ -1,7 +1,7 @@
 import { impacts, type ClusterState, type FoundCause, type KubernetesState } from '../model/cause.ts';
 import { findingKey, severities, type Finding, type Severity } from '../model/finding.ts';
 import { layerHeight } from '../model/layer.ts';
-import { findingsOf, hasUnreadFiles, type Report } from './report.ts';
+import { byWeight, findingsOf, hasUnreadFiles, type Report } from './report.ts';
 import { t } from '../base/localize.ts';
 import type { ActionStep } from '../model/action.ts';
 import { actionText } from './action-text.ts';
@@ -175,13 +175,13 @@ function groupsOf(findings: readonly Finding[]): ProblemGroup[] {
 	);
 }
 
-/** By severity, then what more things can depend on: etcd and hosts, objects of the cluster, kube-system, the rest. */
+/** By weight, then what more things can depend on: etcd and hosts, objects of the cluster, kube-system, the rest. */
 function byReach(a: ProblemGroup, b: ProblemGroup): number {
 	const depthOf = ({ findings: [{ subject }] }: ProblemGroup): number => {
 		const depth = subject.kind === 'object' ? [undefined, 'kube-system'].indexOf(subject.namespace) : undefined;
 		return depth === undefined ? 0 : depth < 0 ? 3 : depth + 1;
 	};
-	return severities.indexOf(a.severity) - severities.indexOf(b.severity) || depthOf(a) - depthOf(b);
+	return byWeight(a.findings[0], b.findings[0]) || depthOf(a) - depthOf(b);
 }
 
 function isHygiene({ severity, findings: [first] }: ProblemGroup): boolean {

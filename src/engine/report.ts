@@ -11,9 +11,13 @@ export function withSkipped(report: Report, reasons: readonly string[]): Report 
 }
 
 export function findingsOf(report: Pick<Report, 'verdicts'>): Finding[] {
-	return report.verdicts
-		.flatMap(({ verdict }) => (verdict.kind === 'failed' ? verdict.findings : []))
-		.sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
+	return report.verdicts.flatMap(({ verdict }) => (verdict.kind === 'failed' ? verdict.findings : [])).sort(byWeight);
+}
+
+/** The worst first, and of one severity those that go on. */
+export function byWeight(a: Finding, b: Finding): number {
+	const bySeverity = severities.indexOf(a.severity) - severities.indexOf(b.severity);
+	return bySeverity || Number(a.hasEnded ?? false) - Number(b.hasEnded ?? false);
 }
 
 /** Whether no check had the data that it needs: such a run proves nothing. */

@@ -11,11 +11,21 @@ export function describeGroup({ document }: LogDigest, group: LogGroup): string 
 	if (line === overflow) {
 		return t('{0} has too many types of errors to list. Not listed: {1}, first on line {2}.', name, count, lineNumber);
 	}
-	const values = [...Map.groupBy(details, ({ field }) => field)].map(([field, each]) =>
-		t('Field {0}: {1}.', field, each.map(one => (count === 1 ? one.value : `${one.value} (${one.count})`)).join(', ')),
+	const filled = details.filter(({ value }) => value !== '');
+	const values = [...Map.groupBy(filled, ({ field }) => field)].map(([field, each]) =>
+		describeField(field, each, count),
 	);
 	const longest = longestMs === undefined ? [] : [t('The longest duration is {0}.', formatDuration(longestMs))];
 	return [describeCount(name, group), ...longest, ...values].join(' ');
+}
+
+function describeField(field: string, values: LogGroup['details'], lines: number): string {
+	const [first] = values;
+	if (first && values.length > 1 && values.length < lines && values.every(({ count }) => count === 1)) {
+		return t('Field {0} varies, for example: {1}.', field, first.value);
+	}
+	const listed = values.map(({ value, count }) => (lines === 1 ? value : `${value} (${count})`));
+	return t('Field {0}: {1}.', field, listed.join(', '));
 }
 
 function describeCount(name: string, { line, text = line, count, lineNumber, first, last }: LogGroup): string {

@@ -57,6 +57,7 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup, at: Installa
 			...problem,
 			message: `${problem.message} ${t('It recovered at {0}.', new Date(end).toISOString())}`,
 			severity: severity === 'error' ? 'warning' : severity,
+			hasEnded: true,
 			remedy: t(
 				'Nothing to repair now. To find out why it happened, read the logs of the other members for this period.',
 			),
@@ -69,6 +70,7 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup, at: Installa
 			...problem,
 			message: `${problem.message} ${t('The log goes on without it.')}`,
 			severity: 'info',
+			hasEnded: true,
 			remedy: t('Nothing to repair now.'),
 		};
 	}

@@ -2,11 +2,22 @@ import { t } from '../base/localize.ts';
 import { namesOf } from '../base/name-list.ts';
 import { countBeyondAccess, isMostlyUnknown, isNothingKnown, type Report } from '../engine/report.ts';
 
+type QuietReport = Pick<
+	Report,
+	'verdicts' | 'crashed' | 'isUnexplained' | 'openError' | 'uncheckedFiles' | 'saved' | 'state'
+>;
+
 /** Text for a report without findings; "healthy" requires that checks ran. */
-export function nothingFound(
-	report: Pick<Report, 'verdicts' | 'crashed' | 'isUnexplained' | 'openError' | 'uncheckedFiles' | 'saved' | 'state'>,
-): string {
-	const unknown = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
+export function nothingFound(report: QuietReport): string {
+	return describeWithoutCount(report) ?? describeWithCount(report);
+}
+
+/** Whether `nothingFound` says how many checks could not run. */
+export function isUnknownCounted(report: QuietReport): boolean {
+	return describeWithoutCount(report) === undefined;
+}
+
+function describeWithoutCount(report: QuietReport): string | undefined {
 	if (report.crashed || (report.saved && report.uncheckedFiles)) {
 		return t('Could not check everything.');
 	}
@@ -31,9 +42,11 @@ export function nothingFound(
 	if (isNothingKnown(report)) {
 		return t('Could not check.');
 	}
-	if (report.verdicts.every(({ verdict }) => verdict.kind === 'notApplicable')) {
-		return t('Nothing to check.');
-	}
+	return report.verdicts.every(({ verdict }) => verdict.kind === 'notApplicable') ? t('Nothing to check.') : undefined;
+}
+
+function describeWithCount(report: QuietReport): string {
+	const unknown = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
 	if (isMostlyUnknown(report)) {
 		return t('Too little is known: {0} checks could not run.', unknown);
 	}

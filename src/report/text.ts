@@ -13,7 +13,7 @@ import { headlineOf, summarize, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
 import { anomalyLines, leadLines, withoutQuotedLeads } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
-import { nothingFound } from './nothing-found.ts';
+import { isUnknownCounted, nothingFound } from './nothing-found.ts';
 import { listSavedSections } from './bundle/saved-words.ts';
 import { roleWord, severityWord, sizeOf } from './report-words.ts';
 import { messageOf, titleOf } from './problem-words.ts';
@@ -216,22 +216,21 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 	const { causes, risks, hygiene, unknown } = explained;
 	const listed = options.details ? hygiene : hygiene.filter(group => !isImprovement(group));
 	const isQuiet = causes.length + risks.length + (report.saved ? listed : hygiene).length === 0;
+	const saysNothingFound = isQuiet && !report.isUnexplained && !report.anomalies && !options.isBrief;
+	const listsUnknown = options.details && !options.countsUnknown;
+	const isCounted = saysNothingFound && unknown > 0 && !listsUnknown && isUnknownCounted(report);
 	// They follow the symptom.
 	const leads = leadLines(options.details ? report : withoutQuotedLeads(report, explained), options.details);
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),
-		isQuiet && !report.isUnexplained && !report.anomalies && !options.isBrief ? [nothingFound(report)] : [],
+		saysNothingFound ? [nothingFound(report), ...(isCounted ? [t('Use --details to list them.')] : [])] : [],
 		causes.length > 0 ? leads : [],
 		[...groupLines(risks, report, options), ...groupLines(listed, report, options)],
 		causes.length > 0 ? [] : leads,
 		anomalyLines(report, options.details),
 		planOptionLines(report, explained, options),
-		unknown === 0
-			? []
-			: options.details && !options.countsUnknown
-				? [t('Unknown:'), ...unknownLines(report)]
-				: [unknownLine(unknown)],
+		unknown === 0 || isCounted ? [] : listsUnknown ? [t('Unknown:'), ...unknownLines(report)] : [unknownLine(unknown)],
 	];
 }
 

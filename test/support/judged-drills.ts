@@ -2,8 +2,11 @@ import { replay } from '../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { decideVerdict } from '../../src/engine/verdict.ts';
 import { toText } from '../../src/report/text.ts';
+import { unpackEvidence } from '../drills/replay.ts';
 import { keptFolder, readDrill } from '../drills/store.ts';
 import { listRecordings } from './recordings.ts';
+import { runInProcess } from './run-in-process.ts';
+import { makeTempDir, removeTempDir } from './temp-dir.ts';
 
 let recordings: Map<string, string> | undefined;
 
@@ -18,6 +21,16 @@ export function judgeRecorded(name: string, edit?: (facts) => unknown) {
 	const { report } = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });
 	const { explained, exitCode } = decideVerdict(report);
 	return { report, exitCode, causes: explained.causes, text: toText(report), facts: recording.facts };
+}
+
+/** The text of `inspect` for the saved output of a kept drill. */
+export async function inspectSaved(drill: string): Promise<string> {
+	const folder = makeTempDir('saved');
+	try {
+		return (await runInProcess(unpackEvidence(readDrill(keptFolder, drill).evidence.saved, folder), folder)).stdout;
+	} finally {
+		removeTempDir(folder);
+	}
 }
 
 export function findComponent(facts, host: string, program: string) {

@@ -53,6 +53,8 @@ const problem = v.object({
 	remedy: v.exactOptional(text),
 	/** Overrides the severity of the check. */
 	severity: v.exactOptional(severity),
+	/** The fault is over, so others of its severity come first. */
+	hasEnded: v.exactOptional(v.literal(true)),
 	/** An automatic fix for the file, if there is a clear one. */
 	fix: v.exactOptional(fixShape),
 	/** Settings that fix it, for the files of all members concerned. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { withoutRepeatedSteps } from '../../../src/report/repeated-steps.ts';
 import { toText } from '../../../src/report/text.ts';
-import { judgeRecorded } from '../../support/judged-drills.ts';
+import { inspectSaved, judgeRecorded } from '../../support/judged-drills.ts';
 
 describe('The text for one fault', function () {
 	this.timeout(60_000);
@@ -34,6 +34,33 @@ describe('The text for one fault', function () {
 		const { text } = judgeRecorded('kubeadm-2-001/ssh');
 		assert.match(text, /Allow TCP port 6443 from cp-2 and cp-3 to themselves\./);
 		assert.doesNotMatch(text, /from (cp-\d) to \1/);
+	});
+
+	it('has a step for each node on which another program has the port of its API server', () => {
+		const { text } = judgeRecorded('kubeadm-2-001/ssh', ({ hosts }) => {
+			for (const { name, state } of hosts) {
+				const own = state.connections.filter(({ target, outcome }) => target === name && outcome !== 'works');
+				own.forEach(connection => Object.assign(connection, { outcome: 'other-program' }));
+			}
+		});
+		const urls = text.replace(/\s+/g, ' ').match(/(?<=which machine and program have )\S+:6443/g);
+		assert.equal(new Set(urls).size, 2, text);
+	});
+
+	it('begins with what goes on, not with what has recovered', async () => {
+		const [first] = (await inspectSaved('etcd-1-061')).split('\n');
+		assert.match(first, /Invalid requests were rejected/);
+		assert.doesNotMatch(first, /recovered/);
+	});
+
+	it('has one example of a field that varies, and no empty field', async () => {
+		const text = (await inspectSaved('etcd-1-061')).replace(/\s+/g, ' ');
+		assert.match(text, /Field remote varies, for example: [\d.:]+ /);
+		assert.doesNotMatch(text, /Field request content/);
+	});
+
+	it('says once how many checks could not run', () => {
+		assert.equal(judgeRecorded('kubeadm-1-009/node').text.match(/could not run/g).length, 1);
 	});
 
 	const step = (host, more = {}) => ({ kind: 'run', text: 'Do it.', commands: ['true'], host, ...more });
