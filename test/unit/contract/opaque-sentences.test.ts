@@ -57,8 +57,8 @@ function translateToNumbers(): Record<string, string> {
 function hideMessages(check: Check): () => void {
 	const { run } = check;
 	let count = 0;
-	check.run = function* (facts, params) {
-		for (const outcome of run.call(check, facts, params)) {
+	check.run = function* (...args) {
+		for (const outcome of run.apply(check, args)) {
 			yield outcome && 'message' in outcome ? { ...outcome, message: `¤${check.id}¤${count++}` } : outcome;
 		}
 	};
