@@ -201,7 +201,7 @@ export const exactAnswerScript = answerScript(true);
 
 /**
  * Answers questions in parallel, each with a time limit. Arguments: `stateAnswerScript`, the limit in seconds, and the questions.
- * Each step of the pipeline passes on the earlier answers before its own, so lines do not mix and no file is needed.
+ * Each step of the pipeline prints its answer when the step before it has ended, so lines do not mix and no file is needed.
  */
 export const stateScript = String.raw`
 export LC_ALL=C
@@ -212,13 +212,13 @@ all() {
 	[ $# -gt 0 ] || return 0
 	q=$1; shift
 	all "$@" | {
-		out=$(timeout -s KILL $((limit + 1)) sh -c "$script" sh "$limit" "${'$'}{q%% *}" "${'$'}{q#* }" </dev/null) || late=yes
-		cat
-		printf '%s\nasked %s\t\n' "$out" "$q"
-		[ -z "$late" ] || printf 'late %s\t\n' "$q"
+		out=$(timeout -s KILL $((limit + 1)) sh -c "$script" sh "$limit" "${'$'}{q%% *}" "${'$'}{q#* }" </dev/null 3>&-) || late=yes
+		read -r _
+		printf '%s\nasked %s\t\n' "$out" "$q" >&3
+		[ -z "$late" ] || printf 'late %s\t\n' "$q" >&3
 	}
 }
 late=
-all "$@" 2>/dev/null
+all "$@" 3>&1 2>/dev/null
 exit 0
 `;

@@ -110,6 +110,17 @@ describe('the components of a host', () => {
 		assert.match(facts.get('config', config) ?? '', /^- --client-cert-auth=true$/m);
 	});
 
+	it('does not mix long answers that are ready at the same time', async () => {
+		const texts = [...'abcdef'].map(letter => `${letter.repeat(99)}\n`.repeat(5000));
+		const paths = texts.map((text, index) => write(`long-${index}`, text));
+		const args = [stateAnswerScript, '20', ...paths.map(path => `config ${path}`)];
+		const facts = new HostFacts(await runScript(localShell('here', new AbortController().signal), stateScript, args));
+		assert.deepEqual(
+			paths.map((path, index) => facts.get('config', path) === texts[index]),
+			paths.map(() => true),
+		);
+	});
+
 	it('waits for all hung endpoints at once', async () => {
 		const server = createServer(socket => socket.resume());
 		await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
