@@ -1,6 +1,8 @@
+import { hostOf as hostOfUrl, isHttp } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { manual, onHost, type ManualStep, type Step } from '../../model/action.ts';
 import type { Facts, From } from '../../model/facts.ts';
+import { currentMembers } from '../analysis/cluster.ts';
 import { nameOf } from '../analysis/names.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { isDown } from '../analysis/quorum.ts';
@@ -54,10 +56,21 @@ export function giveCpu(members: readonly From[], { statuses }: StatusFacts): Ma
 	];
 }
 
-export function checkNetwork(members: readonly From[]): ManualStep {
+/** The step runs on the host of the first member, so the ping goes to the peer address of the second. */
+export function checkNetwork(
+	members: readonly From[],
+	{ statuses, memberLists = [] }: StatusFacts & Partial<Facts>,
+): ManualStep {
+	const peer = currentMembers({ statuses, memberLists }).find(({ id }) => id === members[1]?.memberId);
+	// A cluster can report any URL, and the size is that for IPv4.
+	const host = peer?.peerUrls
+		.filter(isHttp)
+		.map(hostOfUrl)
+		.find(name => /^\w[\w.-]*$/.test(name));
 	const text = t(
-		'Check latency (rtt), packet loss (retrans) and bandwidth between the hosts of {0}. If these are sound, test packets of the full size (`ping -M do -s 1472 HOST`), look for a proxy that buffers the peer streams, and check their CPU usage. Do not restart members.',
+		'Check latency (rtt), packet loss (retrans) and bandwidth between the hosts of {0}. If these are sound, test packets of the full size (`ping -M do -s 1472 {1}`), look for a proxy that buffers the peer streams, and check their CPU usage. Do not restart members.',
 		namesOf(members.map(nameOf)),
+		host ?? 'HOST',
 	);
 	return onHostOf(members, text, ['ss', '--tcp', '--info', '--numeric']);
 }

@@ -17,6 +17,7 @@ export default manualCause({
 	id: 'etcd/network-lossy',
 	title: 'Network of a member loses packets',
 	needs: ['pauses', 'statuses', 'linearizableReads'],
+	uses: ['memberLists'],
 	explains: ['etcd/packets-lost', ...delaySymptoms, ...outageSymptoms],
 	isFallback: true,
 	*find(facts, findings) {
@@ -33,7 +34,7 @@ export default manualCause({
 			yield {
 				because: t('the network of {0} loses packets or is congested', names),
 				evidence: [t('The network delayed requests from here to {0}, but not to all other members.', names)],
-				action: [checkNetwork([...lossy, ...others])],
+				action: [checkNetwork([...lossy, ...others], facts)],
 				impact: impactOf(lossy, facts, findings),
 				anchor: etcdFlagAnchor(['initial-advertise-peer-urls'], first),
 				reliesOn: { enoughCpu: lossy },

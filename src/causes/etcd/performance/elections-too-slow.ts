@@ -57,7 +57,7 @@ export default cause({
 				),
 				...(roundTrip ? [roundTrip.message] : []),
 			],
-			action: [{ ...checkNetwork(connected), members: connected.map(stepMember), effect: 'restores' }],
+			action: [{ ...checkNetwork(connected, facts), members: connected.map(stepMember), effect: 'restores' }],
 			reliesOn: { oneLife: connected, oneCluster: connected },
 			impact: 'outage',
 			anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval']),

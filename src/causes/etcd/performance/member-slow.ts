@@ -71,7 +71,7 @@ const slowNetwork = manualCause({
 	id: 'etcd/slow-network',
 	title: 'Network between members is slow or loses packets',
 	needs,
-	uses: ['pauses'],
+	uses: ['pauses', 'memberLists'],
 	explains,
 	isFallback: true,
 	*find(facts, findings) {
@@ -97,7 +97,7 @@ const slowNetwork = manualCause({
 				? t('the network between {0} is so slow that a read takes {1}', names, formatDuration(tookMs))
 				: t('the network between {0} is so slow that reads time out', names),
 			evidence: [...messagesOf(waiting, findings), t('The disks and the serializable reads of {0} are fast.', names)],
-			action: [checkNetwork(ends)],
+			action: [checkNetwork(ends, facts)],
 			reliesOn: { oneLife: ends, enoughCpu: needCpu },
 			impact: impactOf(waiting, facts, findings),
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls'], first),

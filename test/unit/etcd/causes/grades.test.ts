@@ -110,6 +110,24 @@ describe('The grade of a fault', () => {
 		assert.deepEqual([judge(0), judge(100)], [['etcd/slow-network'], []]);
 	});
 
+	for (const [name, peer] of [
+		['follower-network-250ms', 'm2'],
+		['all-network-900ms', 'm1'],
+	]) {
+		it(`names the peer to ping, unless its address is no plain host (${name})`, () => {
+			const findTarget = (host: string) => {
+				const recording = structuredClone(recordings[name]);
+				for (const member of recording.facts.memberLists.flatMap(({ answer }) => answer.members)) {
+					member.peerUrls = [`http://${host.replace('NAME', member.name)}:2380`];
+				}
+				const { report } = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });
+				const [step] = explain(report).causes[0].steps;
+				return /-s 1472 (.*?)`/.exec(step.text)[1];
+			};
+			assert.deepEqual(['NAME.peers', '-f', 'a$(id)'].map(findTarget), [`${peer}.peers`, 'HOST', 'HOST']);
+		});
+	}
+
 	it('decides the first step for a slow disk', () => {
 		const firstStep = (name: string) =>
 			explain(reportOf(name)).causes.find(({ cause }) => cause === 'etcd/slow-disk')?.steps[0]?.text ?? '';
