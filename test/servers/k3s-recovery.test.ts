@@ -113,7 +113,8 @@ describe('The printed recovery of K3s @release', function () {
 		await follow(part(1, reset + 1));
 		await on('s1', 'touch /run/containerd-exits; sleep 1');
 		await assert.rejects(follow(part(reset, reset + 1)), /Shutdown request received/);
-		await on('s1', `test -e ${server}/db/reset-flag; rm /run/containerd-exits`);
+		// K3s moves its data to a folder that it names by the second, so two resets in one second collide.
+		await on('s1', `test -e ${server}/db/reset-flag; rm /run/containerd-exits; sleep 1`);
 		await follow(part(reset));
 		await assertCluster('before the failure');
 	});
