@@ -169,16 +169,18 @@ export async function assertKeysAndWrites(cluster: Cluster, flags: readonly stri
 	const voters = cluster.members.filter(({ learner }) => !learner);
 	const check = async (member: Member) => {
 		await member.ready();
-		const options = { endpoint: member.clientUrl };
-		const write = () => cluster.etcdctl([...flags, 'put', 'cured', 'yes'], options);
-		// Without pre-vote, as in etcd 3.4, a member that returns forces an election, which can drop a write.
-		await write().catch(error => {
-			if (!String(error).includes('context deadline exceeded')) {
-				throw error;
-			}
-			return write();
-		});
-		const keys = await cluster.etcdctl([...flags, 'get', '--prefix', '--keys-only', 'acknowledged/'], options);
+		// Without pre-vote, as in etcd 3.4, a member that returns forces an election, which can drop a write or a read.
+		const request = (...args: string[]) => {
+			const send = () => cluster.etcdctl([...flags, ...args], { endpoint: member.clientUrl });
+			return send().catch(error => {
+				if (!String(error).includes('context deadline exceeded')) {
+					throw error;
+				}
+				return send();
+			});
+		};
+		await request('put', 'cured', 'yes');
+		const keys = await request('get', '--prefix', '--keys-only', 'acknowledged/');
 		assert.equal(keys.match(/^acknowledged/gm)?.length, acknowledged.get(cluster), `keys of ${member.name}`);
 	};
 	await Promise.all(voters.map(check));
