@@ -105,8 +105,14 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 	{
 		name: 'short-circuit',
 		manifest: plainCluster('short-circuit', { workers: 3 }) + healthCheck('short-circuit'),
-		breaks:
-			'kubectl annotate $(kubectl get machine -l pool=short-circuit -o name | head -2) cluster.x-k8s.io/remediate-machine=',
+		// The marks are two requests. Without the pause, the check can replace the first Machine before it sees the second.
+		breaks: [
+			'kubectl annotate mhc short-circuit cluster.x-k8s.io/paused=',
+			'kubectl wait mhc short-circuit --for=condition=Paused --timeout=60s',
+			'machines=$(kubectl get machine -l pool=short-circuit -o name | head -2)',
+			'for each in $machines; do kubectl annotate $each cluster.x-k8s.io/remediate-machine=; sleep 1; done',
+			'kubectl annotate mhc short-circuit cluster.x-k8s.io/paused-',
+		].join('; '),
 		cause: 'cluster-api/too-many-unhealthy',
 		firstLine: /too many are unhealthy for MachineHealthCheck short-circuit: .*total: 3, unhealthy: 2/,
 		line: 'unhealthyLessThanOrEqualTo: 40%',
