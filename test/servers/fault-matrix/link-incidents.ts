@@ -76,7 +76,13 @@ export const linkIncidents: readonly LinkIncident[] = [
 		testsPass: [true, true],
 	},
 	{ fault: 'proxy-cuts', cause: link, says: /connections between .* break repeatedly/, advises: [/look for a proxy/] },
-	{ fault: 'mtu-follower', cause: link, says: /rack-2.*, although small messages pass/, advises: [/lower the MTU/] },
+	{
+		fault: 'mtu-follower',
+		cause: link,
+		// A stalled connection does not break in every window.
+		says: /rack-2(.*, although small messages pass| carries too little data)/,
+		advises: [/lower the MTU/],
+	},
 	{ fault: 'mtu-of-host', cause: link, says: /the network of rack-2 loses large packets/, testsPass: [false] },
 	{ fault: 'narrow', cause: link, says: /rack-0 (to|and) rack-2 (carries too little|break)/, advises: [/bandwidth/] },
 	{
