@@ -54,12 +54,15 @@ export interface LogMismatch {
 	readonly index: number;
 }
 
-type Files = Pick<MemberDisk, 'log' | 'database' | 'leftovers'>;
+type Files = Pick<MemberDisk, 'log' | 'database' | 'leftovers' | 'isMixed'>;
 
-/** At its start, etcd needs a database that has reached the last raft snapshot, and a WAL that continues the database. */
-export function findLogMismatch({ log, database, leftovers }: Files): LogMismatch | undefined {
+/**
+ * At its start, etcd needs a database that has reached the last raft snapshot, and a WAL that continues the database. Files from
+ * different points in time need not fit.
+ */
+export function findLogMismatch({ log, database, leftovers, isMixed }: Files): LogMismatch | undefined {
 	const applied = database?.consistentIndex;
-	if (!log || applied === undefined) {
+	if (!log || applied === undefined || isMixed) {
 		return undefined;
 	}
 	const { firstIndex = 0, lastIndex = 0, snapshotIndex = 0 } = log;

@@ -8,7 +8,7 @@ import type {
 	StoredSnap,
 } from '../../model/disk-facts.ts';
 import { ExpectedError } from '../../base/errors.ts';
-import { isLogIncomplete } from '../analysis/start-obstacles.ts';
+import { findLogMismatch, isLogIncomplete } from '../analysis/start-obstacles.ts';
 import type { Snap } from '../format/snap-file.ts';
 import { parseWalName } from '../format/wal/wal-log.ts';
 import type { WalSummary } from '../format/wal/wal-summary.ts';
@@ -53,14 +53,17 @@ export async function diskOf(target: Target, signal: AbortSignal): Promise<Membe
 			return undefined;
 		}
 	};
+	const lastWalPath = files.wal.at(-1);
+	const lastWal = lastWalPath === undefined ? undefined : await reading('wal', async () => target.file(lastWalPath));
+	const walModifiedAt = lastWal?.modifiedAt();
 	const database =
 		files.database === undefined ? undefined : await reading('database', () => storedDatabase(target, signal));
-	const wal = files.wal.length === 0 ? undefined : await reading('wal', () => readWal(target, signal));
+	const wal = lastWal && (await reading('wal', () => readWal(target, signal)));
 	const snap = await reading('snap', async () => newestSnap(target));
 	const { memberId, clusterId } = wal?.metadata ?? {};
 	const memberName = database?.members.find(({ id }) => id === memberId)?.name;
 	const log = wal && logOf(wal, database?.consistentIndex);
-	return {
+	const disk: MemberDisk = {
 		document: target.path,
 		...(memberId !== undefined && { memberId }),
 		...(clusterId !== undefined && { clusterId }),
@@ -78,6 +81,8 @@ export async function diskOf(target: Target, signal: AbortSignal): Promise<Membe
 		unread,
 		isMixed: target.isMixed,
 	};
+	// Between the reads, a running etcd can take a snapshot or begin a WAL file that was not listed.
+	return lastWal?.modifiedAt() !== walModifiedAt && findLogMismatch(disk) ? { ...disk, isMixed: true } : disk;
 }
 
 /**
@@ -88,7 +93,7 @@ function withVotersOf(log: StoredLog | undefined, database: StoredDatabase): Sto
 	const { confState, snapshotIndex = 0, lastChangeIndex = 0 } = log ?? {};
 	const isCurrent =
 		log &&
-		!isLogIncomplete({ log, database, leftovers: [] }) &&
+		!isLogIncomplete({ log, database, leftovers: [], isMixed: false }) &&
 		lastChangeIndex <= snapshotIndex &&
 		snapshotIndex <= (database.consistentIndex ?? 0);
 	return confState && database.confState && isCurrent ? { ...database, confState } : database;

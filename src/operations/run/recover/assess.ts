@@ -12,7 +12,7 @@ import type { Access } from '../../../net/access.ts';
 import { certificateOf, parsePem } from '../../../net/certificates.ts';
 import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
 import { UnreachableError } from '../../../net/ssh/ssh.ts';
-import { isLogIncomplete } from '../../../storage/analysis/start-obstacles.ts';
+import { findLogMismatch, isLogIncomplete } from '../../../storage/analysis/start-obstacles.ts';
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
 import { askMembers, askUnreadHosts, type KnownMember } from './ask-members.ts';
@@ -136,9 +136,11 @@ function looksDamaged(disk: MemberDisk): boolean {
 	return damages.kept.some(({ atEnd, isCut }) => !atEnd || isCut) || unread.length > 0 || isLogIncomplete(disk);
 }
 
-/** Ignores damaged pages that etcd reused during the copy. */
+/** Ignores pages that etcd reused during the copy, and a WAL that went on after the database was copied. */
 function asWritten(disk: MemberDisk): MemberDisk {
-	return disk.damages.count === 0 ? disk : { ...disk, isMixed: true, damages: { count: 0, kept: [] } };
+	const mismatch = findLogMismatch(disk);
+	const isTorn = disk.damages.count > 0 || (mismatch !== undefined && mismatch.applied < mismatch.index);
+	return isTorn ? { ...disk, isMixed: true, damages: { count: 0, kept: [] } } : disk;
 }
 
 /** A part that cannot be read here may only lack a permission. */

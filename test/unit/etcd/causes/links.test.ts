@@ -37,6 +37,10 @@ describe('A fault between members', () => {
 		});
 	}
 
+	it('says that small messages pass if a connection with large ones breaks', () => {
+		assert.match(judge('mtu-follower').headline, /rack-2.*, although small messages pass/);
+	});
+
 	it('is urgent, unless a snapshot is on its way', () => {
 		const urgency = (name: string) => {
 			const judged = judge(name);

@@ -370,6 +370,12 @@ describe('checks of etcd files', () => {
 		assert.equal(verdictOf(mixed, 'membership-inconsistent').kind, 'unknown');
 	});
 
+	it('do not compare a database and a WAL from different points in time', () => {
+		const verdict = (id: string, disk: MemberDisk) => verdictOf(judge([{ ...disk, isMixed: true }]), id).kind;
+		assert.equal(verdict('database-behind-wal', log({ snapshotIndex: 1100 })), 'unknown');
+		assert.equal(verdict('database-ahead-of-wal', log({ lastIndex: 950 })), 'unknown');
+	});
+
 	it('do not blame a snapshot for the voters that a restore left in it', () => {
 		const { log: _, ...snapshot } = database({ confState: { voters: ['abc'], learners: [] } });
 		assert.notEqual(verdictOf(judge([snapshot]), 'membership-inconsistent').kind, 'failed');
