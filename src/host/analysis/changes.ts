@@ -47,14 +47,17 @@ export function listOwnFiles(one: HostComponent, state: HostState): ChangedFile[
 	return [...credentials, ...configs, ...others].filter(({ modifiedAt }) => modifiedAt <= state.now + roundingMs);
 }
 
-/** The files whose former content the running process still uses, credentials first. */
-export function findOutdatedFiles(one: HostComponent, state: HostState): ChangedFile[] {
-	const { component, process } = one;
+/** The files whose former content a run uses, credentials first. By default, that is the present run. */
+export function findOutdatedFiles(
+	one: HostComponent,
+	state: HostState,
+	startedAt: number = one.process?.startedAt ?? Infinity,
+): ChangedFile[] {
 	// A kubelet that joins writes its kubeconfig itself.
-	const ownWritesMs = component === 'kubelet' ? 30_000 : 0;
+	const ownWritesMs = one.component === 'kubelet' ? 30_000 : 0;
 	const outdated = listOwnFiles(one, state).filter(
 		({ modifiedAt, needsRestart, isCredential }) =>
-			needsRestart && modifiedAt > (process?.startedAt ?? Infinity) + roundingMs + (isCredential ? ownWritesMs : 0),
+			needsRestart && modifiedAt > startedAt + roundingMs + (isCredential ? ownWritesMs : 0),
 	);
 	return [...new Map(outdated.map(file => [file.path, file])).values()];
 }

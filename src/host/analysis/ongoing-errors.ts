@@ -7,6 +7,7 @@ import { memoize } from '../../base/memoize.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { presentMs } from './last-log.ts';
 import { componentIn } from './machine.ts';
+import { isBackOffOf } from './runs.ts';
 
 /**
  * `access`: the API server does not accept the component, so it does no work. `fault`: a rule knows that something is
@@ -34,7 +35,12 @@ export const findOngoingErrors = memoize((one: HostComponent, state: HostState):
 	const since = Math.max(process.startedAt - 1000, component === 'etcd' ? 0 : serverStart);
 	const errors = weighErrors(log.lines, component, { now: state.now, writtenAt: log.writtenAt, since });
 	const isWarmingUp = state.now - serverStart < rolesMs;
-	return errors.filter(({ reason }) => !(isWarmingUp && reason?.id === 'api-server/forbidden'));
+	// The history of a component that runs again shows whether it keeps ending.
+	const hasStarted = (line: string): boolean =>
+		state.components.some(each => each.process !== undefined && isBackOffOf(each.component, line));
+	return errors.filter(
+		({ reason, line }) => !(isWarmingUp && reason?.id === 'api-server/forbidden') && !hasStarted(line),
+	);
 });
 
 /** What the clients of the API server on a host logged before this time is over. */

@@ -1,5 +1,6 @@
 import { classifyHistory, type History } from '../../model/history.ts';
 import type { HostComponent, HostLog, HostState } from '../../model/host.ts';
+import { findOutdatedFiles } from './changes.ts';
 import { explainRun, finalError, readPid, readTimes } from './last-log.ts';
 import { agentOf } from './machine.ts';
 
@@ -69,11 +70,13 @@ export function readHistory(one: HostComponent, state: HostState, { works, since
 	if (!run || !(run.last >= since) || !(hasError || isDelayed) || (reasons.length > 0 && !isKnown)) {
 		return classifyHistory({ ...lives, ends: 0 }, state.now);
 	}
+	// A run with the former files says nothing against one that works with the new ones.
+	const hadOldFiles = findOutdatedFiles(one, state, run.first).length > 0;
 	const lifeMs = run.last - run.first;
 	const ageMs = state.now - (process?.startedAt ?? state.now);
 	const isStandby = leaseHolders.includes(component) && hasError && hadLease(run.lines) && !hadLease(log?.lines ?? []);
 	const hasGotFurther = ageMs > 2 * lifeMs + 1000 || (withReadiness.includes(component) && lifeMs < startMs);
-	if (works && hasGotFurther && !isStandby) {
+	if (works && (hadOldFiles || (hasGotFurther && !isStandby))) {
 		return classifyHistory({ ...lives, ends: 1, lastEnd: run.last }, state.now);
 	}
 	const counted = (log?.attempt ?? unit?.restarts ?? 2) + (process ? 0 : 1);
@@ -92,6 +95,11 @@ export function readHistory(one: HostComponent, state: HostState, { works, since
 	);
 }
 
+/** Whether the kubelet says in this line that it waits before it starts the component again. */
+export function isBackOffOf(component: string, line: string): boolean {
+	return line.includes(` restarting failed container=${component} `);
+}
+
 /** The kubelet waits at most five minutes, so an older line is about an earlier loop. */
 const backOffLineMs = 330_000;
 
@@ -102,7 +110,7 @@ function findBackOffSeconds(
 	since: number,
 ): number {
 	const log = supervisor === 'static-pod' ? agentOf(state)?.log : undefined;
-	const line = log?.lines.findLast(each => each.includes(` restarting failed container=${component} `));
+	const line = log?.lines.findLast(each => isBackOffOf(component, each));
 	const [time = NaN] = log && line ? readTimes(log, [line]) : [];
 	const [, minutes = 0, seconds = 0] = /back-off (?:(\d+)m)?(\d+)s/.exec(line ?? '') ?? [];
 	const isCurrent = time >= Math.max(since, (process?.startedAt ?? state.now) - backOffLineMs);

@@ -968,6 +968,41 @@ describe('A component of a host over time', () => {
 			assertQuiet(await afterRun(50, 'E "Failed to renew lease" err="context deadline exceeded"')));
 	});
 
+	describe('that works after a restart', () => {
+		const rejected = 'E "Failed to watch" err="failed to list *v1.Pod: Unauthorized"';
+		/** The last run lasted from 150 s to 70 s ago, and the present one began 45 s ago. */
+		const afterRenewal = (name: string, secondsAgo: number, lastLine: string, backOff: string): Promise<Result> =>
+			replay(state => {
+				const one = part(state, name);
+				const kubeconfig = found(state.kubeconfigs.find(({ path }) => path === one.flags['kubeconfig']));
+				kubeconfig.modifiedAt = state.now - secondsAgo * 1000;
+				found(one.process).startedAt = state.now - 45_000;
+				setLog(state, name, {
+					attempt: 67,
+					previous: logged(state, ...every(10, 150, 70, rejected), [70, lastLine]),
+					lines: logged(state, [45, 'I "Attempting to acquire leader lease..."']),
+				});
+				const delay = `back-off ${backOff} restarting failed container=${name} pod=${name}-cp3_kube-system(d59e)`;
+				setLog(state, 'kubelet', {
+					lines: logged(state, [60, `E "Error syncing pod, skipping" err="CrashLoopBackOff: ${delay}"`]),
+				});
+			});
+		const restarts = [
+			['that the kubelet delayed', 'kube-scheduler', 'I "Requested to terminate, exiting"', '20s'],
+			['that looks like a crash', 'kube-controller-manager', 'E "leaderelection lost/stopped"', '10s'],
+		] as const;
+
+		for (const [kind, name, lastLine, backOff] of restarts) {
+			it(`${kind} needs nothing if the last run had the old kubeconfig`, async () =>
+				assertQuiet(await afterRenewal(name, 100, lastLine, backOff)));
+
+			it(`${kind} keeps crashing if the last run had the new kubeconfig`, async () => {
+				const { summary } = await afterRenewal(name, 200, lastLine, backOff);
+				assert.match(summary, new RegExp(`${name} on cp3 keeps crashing because .* credentials`));
+			});
+		}
+	});
+
 	it('names the cgroup driver if the kubelet keeps replacing a pod that passes its probe', async () => {
 		const { summary, text } = await replay(state => {
 			file(state, 'config.yaml').text = file(state, 'config.yaml').text.replace('cgroupfs', 'systemd');

@@ -65,6 +65,20 @@ describe('Reports of three nodes', () => {
 		assert.deepEqual(withKubelets({ isNeeded: false }).causes, []);
 	});
 
+	// On cp3, both controllers were ended twice with expired kubeconfigs, and once more with valid ones.
+	it('have no cause if controllers work again after several restarts by hand', () => {
+		const { summary, causes } = judge('restarted-after-renewal');
+		assert.deepEqual(causes, [], summary);
+		assert.match(summary, /^The cluster works: .* restarted 3 times/);
+	});
+
+	it('name controllers that the kubelet keeps restarting without a change of their files', () => {
+		const { summary } = judge('restarted-after-renewal', ({ hosts }) =>
+			hosts[2].state.kubeconfigs.forEach(each => (each.modifiedAt -= 3_600_000)),
+		);
+		assert.match(summary, /^kube-controller-manager on cp3 keeps crashing because .* credentials/);
+	});
+
 	it('do not list changes of the scheduler beside a firewall', () => {
 		const { summary, causes } = judge('kubelet-port');
 		assert.match(summary, /a firewall rejects connections/);
