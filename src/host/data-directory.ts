@@ -21,6 +21,17 @@ export interface HostData {
 	readonly certificates: readonly { readonly path: string; readonly pem: string }[];
 }
 
+/** Prints what is mounted, and what /etc/fstab and the mount units of systemd would mount. Needs `putFunction`. */
+export const mountsScript = `
+put fstab </etc/fstab
+cut -d ' ' -f 2 /proc/mounts | put mounted
+for units in /etc/systemd/system /run/systemd/system /usr/lib/systemd/system; do
+	for unit in "$units"/*.mount; do
+		[ ! -f "$unit" ] || sed -n 's/^[[:space:]]*Where[[:space:]]*=//p' "$unit" | put "mountunit \${unit##*/}"
+	done
+	ls "$units"/*.wants "$units"/*.requires 2>/dev/null | grep 'mount$' | put enabledmounts
+done`;
+
 /**
  * Lists files and free space. Read-only. `list` tells a folder that does not exist from one that cannot be read. Arguments: the
  * data directory, the folder of the WAL, then certificates.
@@ -43,8 +54,7 @@ list snap "$d/member/snap"
 list wal "$wal"
 df -Pk "$d" | tail -n 1 | put room
 readlink -f "$d" | put resolved
-put fstab </etc/fstab
-cut -d ' ' -f 2 /proc/mounts | put mounted
+${mountsScript}
 find "$d/" "$d"?* -maxdepth 5 -path '*/snap/db' -type f | head -n 9 | put databases
 for f in "$@"; do
 	[ ! -f "$f" ] || put "certificate $f" <"$f"
@@ -65,7 +75,7 @@ export function readData(output: string, folders: MemberFolders): HostData {
 	return {
 		freeBytes: /^\d+$/.test(available) ? Number(available) * 1024 : undefined,
 		files: files.map(({ subject, text }) => ({ path: subject, bytes: Number(text) })),
-		problem: problem === undefined ? notMounted(facts, folders) : wholeMessage(problem.trim()),
+		problem: problem === undefined ? notMounted(facts, folders, files.length === 0) : wholeMessage(problem.trim()),
 		otherDatabases: linesOf(facts.get('databases'))
 			.map(path => plain(absolutePath(path), 300))
 			.filter(path => path !== `${folders.dataDir}/member/snap/db`),
@@ -74,14 +84,49 @@ export function readData(output: string, folders: MemberFolders): HostData {
 }
 
 /** After a reboot, the folder below a disk that failed to mount is empty or outdated. */
-function notMounted(facts: HostFacts, folders: MemberFolders): string | undefined {
+function notMounted(facts: HostFacts, folders: MemberFolders, isEmpty: boolean): string | undefined {
 	const paths = [`${folders.dataDir}/member/snap`, walFolderOf(folders), ...linesOf(facts.get('resolved'))];
-	const mounted = linesOf(facts.get('mounted'));
-	const missing = linesOf(facts.get('fstab'))
+	const missing = findMissingMount(facts, paths, isEmpty);
+	if (missing?.unit !== undefined) {
+		return t('{0} has the mount unit {1}, but is not mounted.', missing.point, missing.unit);
+	}
+	return missing && t('{0} is in /etc/fstab, but is not mounted.', missing.point);
+}
+
+export interface MissingMount {
+	readonly point: string;
+	/** Undefined for an entry of /etc/fstab. */
+	readonly unit?: string;
+}
+
+/**
+ * A disk that should be mounted above one of the paths, from the output of `mountsScript`. A unit that is not enabled can be
+ * a leftover, so it counts only with `countsDisabled`.
+ */
+export function findMissingMount(
+	facts: HostFacts,
+	paths: readonly string[],
+	countsDisabled = false,
+): MissingMount | undefined {
+	const mounted = linesOf(facts.get('mounted')).map(unescapeMountPoint);
+	const enabled = facts
+		.all('enabledmounts')
+		.flatMap(({ text }) => linesOf(text))
+		.map(unit => unit.replace(/\.automount$/, '.mount'));
+	const inFstab = linesOf(facts.get('fstab'))
 		.flatMap(line => /^\s*[^#\s]\S*\s+(\/\S+)/.exec(line)?.[1] ?? [])
-		.map(point => absolutePath(point))
-		.find(point => !mounted.includes(point) && paths.some(path => isInside(path, point)));
-	return missing && t('{0} is in /etc/fstab, but is not mounted.', missing);
+		.map(point => ({ point: absolutePath(unescapeMountPoint(point)) }));
+	const inUnits = facts
+		.all('mountunit')
+		.filter(({ subject, text }) => text.trim().startsWith('/') && (countsDisabled || enabled.includes(subject)))
+		.map(({ subject, text }) => ({ point: absolutePath(text.trim()), unit: plain(subject, 300) }));
+	return [...inFstab, ...inUnits].find(
+		({ point }) => !mounted.includes(point) && paths.some(path => isInside(path, point)),
+	);
+}
+
+function unescapeMountPoint(point: string): string {
+	return point.replaceAll('\\040', ' ');
 }
 
 function linesOf(text = ''): string[] {
