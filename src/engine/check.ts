@@ -37,6 +37,11 @@ export interface Check<
 	readonly isHygiene?: true;
 	/** It reports what no other check knows, so its findings explain nothing. */
 	readonly isCatchAll?: true;
+	/**
+	 * Its findings stop plans. `identity`: this is not one cluster with one history. `data`: the copies of the data differ. A finding
+	 * has a member as its subject only if the others outvote that member.
+	 */
+	readonly guards?: 'identity' | 'data';
 	/** The kinds of fault elsewhere that its findings can follow from. Write it as a literal: the generator reads it. */
 	readonly symptomOf?: readonly Symptom[];
 	/** Facts that `run` reads. If one is missing, `run` is not called and the verdict is `unknown`. */

@@ -5,7 +5,7 @@ import { waitAtMost } from '../../base/node/wait.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 
 /** Sends one request to one member: its answer, or why there is none. Throws errors other than `ProbeError`. */
-export async function reply<T>(client: MemberClient, question: () => Promise<T>): Promise<Reply<T>> {
+export async function reply<T>(client: Pick<MemberClient, 'endpoint'>, question: () => Promise<T>): Promise<Reply<T>> {
 	const { endpoint } = client;
 	try {
 		return { endpoint, answer: await question() };
@@ -17,9 +17,9 @@ export async function reply<T>(client: MemberClient, question: () => Promise<T>)
 	}
 }
 
-export function askAll<T>(
-	clients: readonly MemberClient[],
-	question: (client: MemberClient) => Promise<T>,
+export function askAll<T, Client extends Pick<MemberClient, 'endpoint'> = MemberClient>(
+	clients: readonly Client[],
+	question: (client: Client) => Promise<T>,
 ): Promise<Reply<T>[]> {
 	return Promise.all(clients.map(client => reply(client, () => question(client))));
 }

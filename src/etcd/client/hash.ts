@@ -48,7 +48,12 @@ export function hashAll(
 	});
 }
 
-async function hashOf(client: MemberClient, revision: number, signal: AbortSignal): Promise<DataHash> {
+/** Waits a moment for a member that has not applied the revision yet. */
+export async function hashOf(
+	client: Pick<MemberClient, 'call'>,
+	revision: number,
+	signal: AbortSignal,
+): Promise<DataHash> {
 	for (let attempt = 1; ; attempt++) {
 		try {
 			return await client.call(calls.hashKv(revision));

@@ -19,6 +19,7 @@ export default check({
 		),
 	),
 	severity: 'error',
+	guards: 'identity',
 	needs: ['statuses'],
 	uses: ['memberLists', 'metrics', 'hashes'],
 	*run(facts) {

@@ -17,6 +17,7 @@ export default check({
 		onlyIf('Continue only if the difference remains, and for the member whose list is wrong.', howToReplace),
 	),
 	severity: 'error',
+	guards: 'identity',
 	needs: ['memberLists'],
 	helps: ['statuses'],
 	*run(facts) {

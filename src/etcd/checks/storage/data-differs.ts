@@ -20,6 +20,7 @@ export default check({
 	title: 'Members have different data',
 	remedy: composed('Stop writes if you can.', 'Do not disarm the alarm while the data differs.', replaceWrongSide),
 	severity: 'error',
+	guards: 'data',
 	needs: ['hashes'],
 	helps: ['statuses', 'memberLists'],
 	params: {

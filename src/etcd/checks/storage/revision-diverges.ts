@@ -23,6 +23,7 @@ export default check({
 	),
 	// Source: etcd issues 13766 and 12535.
 	severity: 'error',
+	guards: 'data',
 	needs: ['statuses'],
 	helps: ['statusesLater', 'memberLists'],
 	*run({ statuses, statusesLater, memberLists }) {
