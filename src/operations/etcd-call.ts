@@ -95,13 +95,23 @@ export const etcdQuestionShape = v.variant('name', [
 	v.object({ name: v.literal('member-gone'), memberId: text }),
 	v.object({ name: v.literal('peer-urls'), memberId: text, peerUrls: texts }),
 	/** The learner has applied at least this share of the leader's entries and, unless the share is 0, receives new ones. */
-	v.object({ name: v.literal('caught-up'), member, ratio: number }),
+	v.object({
+		name: v.literal('caught-up'),
+		member,
+		ratio: number,
+		/** The learner itself must have responded. */
+		isRead: v.exactOptional(flag),
+	}),
 	/** Without the member, enough voters can vote for a quorum. If it stays a member, the quorum does not shrink. */
 	v.object({ name: v.literal('quorum-without'), memberId: text, staysMember: v.exactOptional(flag) }),
 	/** The member at each endpoint has at least this quota. */
 	v.object({ name: v.literal('quota-at-least'), bytes: number }),
 	/** All endpoints have the same hash at the newest common revision. */
 	v.object({ name: v.literal('same-data') }),
+	/** The checks that guard plans find no difference between the endpoints. */
+	v.object({ name: v.literal('one-history') }),
+	/** The member serves a certificate that is valid and does not expire soon. */
+	v.object({ name: v.literal('certificate-renewed') }),
 	v.object({ name: v.literal('no-downgrade') }),
 	/** The cluster has exactly these members. `leavingId` may be gone already. */
 	v.object({

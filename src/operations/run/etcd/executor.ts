@@ -37,9 +37,12 @@ export function etcdExecutor(
 			return inWords(() => act(action, client, { deadline, timeoutMs, ...run }), [client]);
 		},
 		ask: ({ endpoints, question }, { deadline }) => {
-			const budget = { signal: AbortSignal.any([deadline, AbortSignal.timeout(lookMs)]), timeoutMs: lookMs };
+			const newBudget = (): Budget => ({
+				signal: AbortSignal.any([deadline, AbortSignal.timeout(lookMs)]),
+				timeoutMs: lookMs,
+			});
 			const id = question.name === 'no-leader' ? savedId : clusterId;
-			const open = (endpoint: string) => new ClusterClient(endpoint, access, budget, id);
+			const open = (endpoint: string) => new ClusterClient(endpoint, access, newBudget(), id);
 			const clients = endpoints.map(open);
 			return inWords(() => seenOf(question, clients, { open }), clients);
 		},
@@ -136,7 +139,7 @@ export async function inWords<T>(work: () => Promise<T>, clients: readonly Membe
 }
 
 /** A client that accepts responses only from one cluster. */
-class ClusterClient extends MemberClient {
+export class ClusterClient extends MemberClient {
 	readonly #clusterId: string;
 	readonly #signal: AbortSignal;
 
