@@ -1,11 +1,17 @@
+import { startsReason } from './ordinary-words.ts';
 import { withoutRandomWords } from './random-words.ts';
+import { dataHeader, withoutSecretData } from './secret-data.ts';
+import { withoutPasswordOptions } from './shell/password-options.ts';
 import { withoutArguments } from './shell/quoted-arguments.ts';
+import { withoutStatedSecrets } from './stated-secrets.ts';
+import { endOf, replaceSpans, valueAt, withFurtherWords, type Span } from './value-span.ts';
 import { withoutVendorTokens } from './vendor-tokens.ts';
+import { withoutXmlSecrets } from './xml-secrets.ts';
 
 export const removed = '(removed)';
 
 const secretEnding =
-	/(?:pass(?:word|wd|phrase)|pwd|(?<![a-z])pass|secret|token|credentials?|signature|authorization|cookie|(?:api|access|account|secret|certificate|priv(?:ate)?|encryption)[-_]?key|key[-_]?data|^sig)(?:[-_]?(?:data|value|b64|base64|\d{1,3}))?$/i;
+	/(?:pass(?:word|wd|phrase|code)|pwd|(?<![a-z])pass|secret|token|credentials?|signature|authorization|cookie|(?:api|access|account|secret|certificate|priv(?:ate)?|encryption)[-_]?key|key[-_]?data|^sig)(?:[-_]?(?:data|value|b64|base64|\d{1,3}))?$/i;
 /** Variables have the word at any place: `SECRET_KEY_BASE`. */
 const secretInside = /[Pp]ass(?:word|wd|phrase)|PASS(?:WORD|WD|PHRASE)|(?:^|[._])(?:SECRET|TOKEN|CREDENTIALS?)_/;
 const aboutSecret = /(?:file|path|dir|name|namespace|ref|ttl|type|policy|authentication|auth|prompts?|stdin)$/i;
@@ -55,6 +61,20 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 		/(?<![^\s"'=(,[])([\w.%-]{1,100}:)(?!\/\/)[^\s"']{1,256}@(?=(?:tcp|unix)\w?\(|(?!sha\d)[\w.[\]:-]{1,253}:\d{2,5}\b)/g,
 		`$1${removed}@`,
 	],
+	// Also without a port. With a domain, it can be a user with the prefix of its provider.
+	[
+		/(?<![^\s"'=(,[])([a-z][\w.%-]{0,99}:)(?!\/\/)[^\s"']{1,256}@(?=(?!sha\d|v\d)(?:[\w-]{1,63}(?![\w.-]*[\w-]\.\w|[\w-]|\.\w)|[\d.]{7}|\[|[\w.-]{1,253}(?:\/|\.(?:svc|local|internal)\b)))/gi,
+		`$1${removed}@`,
+	],
+	[
+		/(?<![^\s"'=(,[])(?!oidc|mailto|sso|user:|group:|serviceaccount:|system:)(?<!(?:user|username|group)\W{1,6})([a-z][\w%-]{0,99}:)(?![a-z._+-]{1,64}@|\/\/)[^\s"']{1,256}@(?=(?!sha\d|v\d)[\w-]{1,63}\.\w)/gi,
+		`$1${removed}@`,
+	],
+	// Oracle has a slash between the user and the password.
+	[
+		/(?:(?<=\boracle:\w{1,8}:)|(?<![^\s"'=(,[]))([a-z]\w{0,79}\/)[^\s"'/:]{1,256}@(?=(?!sha\d|v\d)(?:\/\/|[\w.-]{1,253}:\d{2,5}\b|[a-z]\w{0,62}(?![\w.:/-])))/gi,
+		`$1${removed}@`,
+	],
 	[/(proxy(?:[-_]?url)?\\{0,7}["']?[=:] ?\\{0,7}["']?[\w.%-]{1,100}:)(?!\/\/)[^\s"']{1,256}@/gi, `$1${removed}@`],
 	// `name:password` as an argument.
 	[
@@ -63,7 +83,6 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	],
 	// `-p` is a password only for these commands.
 	[/(\b(?:sshpass|login(?= -| [^\n]{1,200} -u)[^\n]{0,200}?) -p ?)(?:'[^'\n]*'|"[^"\n]*"|[^\s"'\\]+)/g, `$1${removed}`],
-	[/(\b(?:mysql(?:dump|admin)?|mariadb)(?= -)[^\n]{0,200}? -p)(?:'[^'\n]*'|"[^"\n]*"|[^\s"'\\]+)/g, `$1${removed}`],
 	// The token of K3s and RKE2 begins with the hash of the CA.
 	[/(\bK10[0-9a-f]{0,64}::)[^\s"'\\]+/g, `$1${removed}`],
 	// A bootstrap token. The name of an event has the same form, with a time in hexadecimal.
@@ -81,7 +100,7 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 
 /** Fast test before the patterns: most texts contain none of these. */
 export const suspicious =
-	/-----BEGIN|LS0tLS1C|@|pass|pwd|pw\b|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value|env|\+ |sh: /i;
+	/-----BEGIN|LS0tLS1C|@|pass|pwd|pw\b|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|identified|data|\[\]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value|env|\+ |sh: /i;
 
 /** For errors, events and logs, where a secret can have any form: also removes long random words and segments of URLs. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
@@ -98,11 +117,22 @@ export function withoutKnownSecrets(text: string, known: Iterable<string> = []):
 		plain = secret === '' ? plain : plain.replaceAll(secret, removed);
 	}
 	if (!suspicious.test(plain)) {
-		return withoutVendorTokens(plain, removed);
+		return withoutVendorTokens(withoutPasswordOptions(plain, removed), removed);
 	}
 	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), plain);
-	return withoutVendorTokens(withoutNamedSecrets(withoutRejectedSecrets(withoutArguments(rest, removed))), removed);
+	return removers.reduce((each, remove) => remove(each, removed), rest);
 }
+
+const removers: readonly ((text: string, mask: string) => string)[] = [
+	withoutArguments,
+	withoutPasswordOptions,
+	withoutRejectedSecrets,
+	withoutSecretData,
+	(text, mask) => withoutXmlSecrets(text, isSecretName, mask),
+	withoutStatedSecrets,
+	withoutNamedSecrets,
+	withoutVendorTokens,
+];
 
 /** Validation in Kubernetes quotes the value after the path of its field. */
 const rejectedValue = /: (?:Invalid|Unsupported|Duplicate) value: (\\{0,7})"(.{1,2000}?)(?=\1"(?::|$)|$)/gm;
@@ -115,7 +145,7 @@ function withoutRejectedSecrets(text: string): string {
 				.split(/[^\w.[\]-]/)
 				.at(-1) ?? '';
 		const field = path.split(/[.[\]]/).findLast(step => step !== '') ?? '';
-		const isSecret = isSecretName(field) || /\benv\[\d+\]\.value$/.test(path);
+		const isSecret = isSecretName(field) || /\benv\[\d+\]\.value$|^(?:data|stringData)\[/.test(path);
 		return isSecret && !/^(?:\\*"|REDACTED$)/.test(value) ? all.slice(0, -value.length) + removed : all;
 	});
 }
@@ -133,12 +163,20 @@ export const longestSecretLines = 120;
 export function lineCleaner(): (line: string) => string {
 	let previous = '';
 	let linesOfKey = 0;
+	/** The field of YAML whose values are being read, and its first key. */
+	let data: string[] = [];
 	return line => {
 		const isInKey = linesOfKey > 0;
 		const isOpen = line.lastIndexOf('-----BEGIN ') > line.lastIndexOf('-----END ');
 		linesOfKey = isOpen ? longestSecretLines : line.includes('-----END ') ? 0 : linesOfKey - 1;
-		const both = withoutSecretsIn(`${previous}\n${line}`);
-		previous = isOpen ? '' : line;
+		const isInData = data[0] !== undefined && line.search(/\S/) > data[0].search(/[^ -]/);
+		const both = withoutSecretsIn([...(isInData ? data : []), previous, line].join('\n'));
+		data = isInData
+			? [data[0] ?? '', data[1] ?? line.slice(0, line.indexOf(':') + 1)]
+			: dataHeader.test(line)
+				? [line]
+				: [];
+		previous = isOpen || (!isInData && data.length > 0) ? '' : line;
 		return isInKey ? removed : both.slice(both.lastIndexOf('\n') + 1);
 	};
 }
@@ -161,26 +199,30 @@ const alsoProse = /^(?:credentials?|signature|sig|pass|discovery)$/i;
 /** How the next link of an error begins: "failed to get secret: secrets "a" not found". */
 const nextError =
 	/(?:[Ss]ecrets?|Get|Post|Put|Patch) \\{0,7}"|(?:[Ff]ailed|[Uu]nable) to |(?:cannot|could not|couldn't) [a-z]|context (?:deadline|canceled)|rpc error: |(?:open|stat) \/|dial tcp|(?:x509|tls): |timed out |(?:Invalid|Required) value\b|not found\b|the server /y;
-const harmless =
-	/etcdserver:|no such file|permission denied|\(removed|(?:true|false|null|nil|simple|<[\w -]{1,40}>|\$\{?[A-Z_]{1,80}\}?)(?![^\s"'\\,}])|jwt,|\{[\s"\\}]/y;
-const scheme = /\[?(?:(?:Bearer|Basic|Token|Negotiate|NTLM|ApiKey|Digest) {1,8})?/iy;
-const word = /(?:[^\s"'\\,;&]|\\(?![\\"'])|[,;&](?![\s"'\\]|[\w-]{1,40}[=:]|$))+/y;
-
-type Span = readonly [start: number, end: number];
+/** A name in quotes or at the end of a path, in a sentence: `transform key "/registry/secrets/a/web-secret": …`. */
+const beforeReference = /(?:[a-z] \\{0,7}["'][\w./-]*|\/[\w.-]*)$/i;
+const plainWords = /[A-Za-z][a-z\d]?[a-z]{0,20}(?::| [a-z]{1,20}\b(?!=))/y;
+/** Only these can have spaces. Before a command, a variable has one word. */
+const ofPhrase = /^(?!-).*(?:pass(?:word|wd|phrase)?|pwd|secret)$/i;
+const command = / [\w./-]{1,100} -/y;
 
 function withoutNamedSecrets(text: string): string {
-	const names = /[\w-]+/g;
-	let result = '';
-	let done = 0;
-	for (let name = names.exec(text); name; name = names.exec(text)) {
-		const isSecret = hasSecretWord(name[0].replace(/^--?/, '')) || /(?:^|[_-])pw$/i.test(name[0]);
-		const value = isSecret && valueAfter(text, name[0], names.lastIndex);
-		if (value && value[0] < value[1]) {
-			result += text.slice(done, value[0]) + removed;
-			done = names.lastIndex = value[1];
+	const find = (end: number, [name]: RegExpExecArray): Span | undefined => {
+		const isSecret = hasSecretWord(name.replace(/^--?/, '')) || /(?:^|[_-])pw$/i.test(name);
+		const value = isSecret ? valueAfter(text, name, end) : undefined;
+		if (!value || value[0] === value[1] || !ofPhrase.test(name)) {
+			return value;
 		}
-	}
-	return result + text.slice(done);
+		return /^[A-Z_]+$/.test(name) && endOf(command, text, value[1]) !== undefined
+			? value
+			: withFurtherWords(text, value);
+	};
+	return replaceSpans(text, /[\w-]+/g, find, removed);
+}
+
+/** Whether the text after a name and its colon is the next link of an error, and not a value. */
+function isReason(text: string, start: number, before: string): boolean {
+	return startsReason(text, start) || (beforeReference.test(before) && endOf(plainWords, text, start) !== undefined);
 }
 
 function valueAfter(text: string, name: string, end: number): Span | undefined {
@@ -191,6 +233,9 @@ function valueAfter(text: string, name: string, end: number): Span | undefined {
 	}
 	const before = text.slice(Math.max(0, end - name.length - 80), end - name.length);
 	const indent = /^ *(?:- )?$/.exec(before.slice(before.lastIndexOf('\n') + 1))?.[0].length;
+	if (indent === undefined && /^\\*["']? ?: +$/.test(text.slice(end, start)) && isReason(text, start, before)) {
+		return undefined;
+	}
 	if (text[end] !== ':') {
 		return valueAt(text, start);
 	}
@@ -222,38 +267,4 @@ function linesAt(text: string, start: number, indent: number, isBlock: boolean):
 		end = endOf(/[^\r\n]*/y, text, content) ?? content;
 		line = endOf(/[\r\n]+/y, text, end) ?? end;
 	}
-}
-
-/** A word, or what is between quotes. */
-function valueAt(text: string, at: number): Span | undefined {
-	const start = endOf(scheme, text, at) ?? at;
-	const inner = endOf(/\\{0,7}["']/y, text, start);
-	if (endOf(harmless, text, inner ?? start) !== undefined) {
-		return undefined;
-	}
-	return inner === undefined
-		? [start, endOf(word, text, start) ?? start]
-		: [inner, closingQuote(text, inner, inner - start - 1)];
-}
-
-/** Each level of escaping doubles the backslashes and adds one to a quote. A truncated value ends with its line. */
-function closingQuote(text: string, start: number, escapes: number): number {
-	let backslashes = 0;
-	let at = start;
-	for (; at < text.length && text[at] !== '\n'; at++) {
-		if (text[at] === text[start - 1] && backslashes % (2 * escapes + 2) <= escapes) {
-			if (text[at] !== "'" || text[at + 1] !== "'") {
-				return at - Math.min(backslashes, escapes);
-			}
-			// YAML doubles a single quote.
-			at++;
-		}
-		backslashes = text[at] === '\\' ? backslashes + 1 : 0;
-	}
-	return at;
-}
-
-function endOf(sticky: RegExp, text: string, at: number): number | undefined {
-	sticky.lastIndex = at;
-	return sticky.test(text) ? sticky.lastIndex : undefined;
 }
