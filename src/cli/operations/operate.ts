@@ -134,7 +134,7 @@ export function resumeCommand(id: string, given: ResumeFlags): string {
 	return localCommand(['quorum', 'plan', 'resume', id, ...resumedOptions(given)]);
 }
 
-function resumedOptions(given: ResumeFlags): string[] {
+export function resumedOptions(given: ResumeFlags): string[] {
 	// As options, the values of variables would override a saved connection.
 	const flags = given.connection === undefined ? given : withoutVariables(given);
 	return resumedFlags.flatMap(name => {
