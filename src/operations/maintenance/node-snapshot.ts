@@ -3,6 +3,8 @@ import { absolutePath, folderOf } from '../../base/host-paths.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { ActionStep } from '../../model/action.ts';
+import type { Status } from '../../model/facts.ts';
+import { nodeSnapshotName } from '../../model/node-snapshots.ts';
 import { nameOrId, type ClusterState, type LiveMember, type MemberPod } from '../cluster-state.ts';
 import type { EtcdCall } from '../etcd-call.ts';
 import { etcdctl } from '../etcdctl.ts';
@@ -15,6 +17,11 @@ export type NodeFile = Omit<Extract<EtcdCall, { name: 'snapshot-on-node' }>, 'na
 /** Room for four more WAL files. Quorum default. */
 const reserveBytes = 256 * MiB;
 
+/** A defragmentation after the snapshot needs room for the data in use, too. */
+export function spaceForSnapshot({ dbSizeBytes, dbSizeInUseBytes }: Status): number {
+	return dbSizeBytes + dbSizeInUseBytes + reserveBytes;
+}
+
 /**
  * etcdctl writes a snapshot only to a file, and the image of etcd has no program that prints one. The only other volume of
  * kubeadm's pod holds the certificates. etcd keeps its own files below `member`.
@@ -26,7 +33,7 @@ function placeSnapshot(state: ClusterState, member: LiveMember): { readonly pod:
 			t('The pod of {0} has no folder of its node in which a snapshot could stay.', nameOrId(member)),
 		);
 	}
-	const name = `quorum-snapshot-${new Date(state.takenAt).toISOString().replace(/[-:.]/g, '')}.db`;
+	const name = nodeSnapshotName(state.takenAt);
 	const file = {
 		path: absolutePath(name, pod.dataDir.path),
 		node: pod.node,
@@ -79,8 +86,7 @@ export function nodeSnapshotSteps(state: ClusterState, member: LiveMember, timeo
 
 /** A manual step, because Kubernetes does not report the free space of a hostPath volume. */
 function freeSpaceStep({ status }: LiveMember, { kubectl }: MemberPod, { node, hostPath }: NodeFile): Step {
-	// A defragmentation needs room for the data in use, too.
-	const needed = formatBytes(status.dbSizeBytes + status.dbSizeInUseBytes + reserveBytes);
+	const needed = formatBytes(spaceForSnapshot(status));
 	const folder = folderOf(hostPath);
 	const summary = shellCommand([...kubectl, 'get', `--raw=/api/v1/nodes/${node}/proxy/stats/summary`]);
 	return {
