@@ -151,6 +151,13 @@ export const apiCalls = {
 		path: `/api/v1/nodes/${segment(node)}/proxy/logs/?query=kubelet&tailLines=${Math.trunc(tailLines)}${previousBoot ? '&boot=-1' : ''}`,
 		accept: '*/*',
 	}),
+	/** The configuration in effect of a kubelet. */
+	kubeletConfig: (node: string): ApiCall => ({ verb: 'GET', path: `/api/v1/nodes/${segment(node)}/proxy/configz` }),
+	/** Includes the free space of the kubelet's disk. */
+	kubeletStats: (node: string): ApiCall => ({
+		verb: 'GET',
+		path: `/api/v1/nodes/${segment(node)}/proxy/stats/summary`,
+	}),
 	review: ({ group = '', ...asked }: Review): ApiCall => ({
 		verb: 'POST',
 		path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',

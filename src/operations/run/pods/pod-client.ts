@@ -5,10 +5,10 @@ import type { EtcdPods } from '../../../connect/members-of-pods.ts';
 import { calls, type Call } from '../../../etcd/client/calls.ts';
 import type { Budget } from '../../../etcd/client/member-client.ts';
 import { Json } from '../../../etcd/import/json.ts';
-import { memberListOf, parseAlarms, statusOf } from '../../../etcd/import/messages.ts';
+import { hashOf, memberListOf, parseAlarms, statusOf } from '../../../etcd/import/messages.ts';
 import type { EtcdPod } from '../../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { StreamCall } from '../../../kubernetes/client/api-client.ts';
-import { etcdctlWords } from '../../../kubernetes/client/calls.ts';
+import { apiCalls, etcdctlWords } from '../../../kubernetes/client/calls.ts';
 import { metricsClientOf } from '../../../kubernetes/client/etcd-routes.ts';
 import { etcdctlError, etcdctlFlagsOf, etcdctlSlackMs } from '../../../kubernetes/client/etcdctl-probes.ts';
 import { runInPod, type CommandOutput } from '../../../kubernetes/client/exec.ts';
@@ -20,6 +20,8 @@ import type { MemberReader } from '../etcd/member-reader.ts';
 /** The etcdctl command for a read-only call, and how its output becomes the answer of that call. */
 interface Query {
 	readonly args: readonly string[];
+	/** The field of the first item that has the answer, for a command that prints a list of endpoints. */
+	readonly item?: 'Status' | 'HashKV';
 	read(answer: Json): unknown;
 }
 
@@ -44,13 +46,13 @@ export class PodClient implements MemberReader {
 
 	async call<T>(call: Call<T>): Promise<T> {
 		const isStatus = call === calls.status;
-		const { args, read } = findQuery(call);
+		const { args, item, read } = findQuery(call);
 		const output = await this.etcdctl([...args, '--write-out=json'], this.#budget.timeoutMs);
 		if (output.exitCode !== 0) {
 			throw etcdctlError(output, isStatus);
 		}
 		const json = Json.parse(output.stdout);
-		const answer = isStatus ? (json.items()[0] ?? json).at('Status') : json;
+		const answer = item ? (json.items()[0] ?? json).at(item) : json;
 		const found = answer.at('header').id('cluster_id');
 		if (this.#clusterId !== undefined && found === '0' && !isStatus) {
 			// etcd 3.4 omits the ID in some responses.
@@ -76,6 +78,18 @@ export class PodClient implements MemberReader {
 	/** Only the client port serves the version page. */
 	front(): Promise<Page> {
 		return Promise.reject(unsupported());
+	}
+
+	/** Of the disk of the kubelet. Throws `ExpectedError` if it is not readable, as without `get nodes/proxy`. */
+	async readFreeBytes(): Promise<number> {
+		const { timeoutMs, signal } = this.#budget;
+		const deadline = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+		const summary = await this.#pods.cluster.client.json(apiCalls.kubeletStats(this.#pod.node), deadline);
+		const disk = new Json(summary).at('node').at('fs');
+		if (!disk.has('availableBytes')) {
+			throw new ExpectedError(t('The kubelet does not report it.'));
+		}
+		return disk.number('availableBytes');
 	}
 
 	etcdctl(args: readonly string[], limitMs: number): Promise<CommandOutput> {
@@ -116,7 +130,9 @@ function execCall({ namespace, name, container }: EtcdPod, argv: readonly string
 function findQuery(call: Call<unknown>): Query {
 	switch (call.path) {
 		case calls.status.path:
-			return { args: ['endpoint', 'status'], read: statusOf };
+			return { args: ['endpoint', 'status'], item: 'Status', read: statusOf };
+		case calls.hashKv(0).path:
+			return hashQuery(call);
 		case calls.memberList.path:
 			return { args: ['member', 'list'], read: memberListOf };
 		case calls.alarms.path:
@@ -126,6 +142,16 @@ function findQuery(call: Call<unknown>): Query {
 		default:
 			throw unsupported();
 	}
+}
+
+/** Before etcd 3.6, the response does not repeat the revision. */
+function hashQuery(call: Call<unknown>): Query {
+	const hashRevision = new Message(call.request).int(1);
+	return {
+		args: ['endpoint', 'hashkv', `--rev=${hashRevision}`],
+		item: 'HashKV',
+		read: answer => ({ ...hashOf(answer), ...(hashRevision > 0 && { hashRevision }) }),
+	};
 }
 
 /** Plans read single keys, mostly without their values. */

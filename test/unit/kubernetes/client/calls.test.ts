@@ -22,6 +22,8 @@ const made: Readonly<Record<keyof typeof apiCalls, readonly ApiCall[]>> = {
 	],
 	timedLog: [apiCalls.timedLog('kube-system', 'etcd-cp-1', 'etcd', 100, true)],
 	kubeletLog: [apiCalls.kubeletLog('../cp-1', 100, true)],
+	kubeletConfig: [apiCalls.kubeletConfig('cp-1')],
+	kubeletStats: [apiCalls.kubeletStats('../cp-1')],
 	review: [apiCalls.review({ verb: 'create', resource: 'pods', subresource: 'exec', namespace: 'kube-system' })],
 	whoAmI: [apiCalls.whoAmI()],
 	portForward: [apiCalls.portForward('kube-system', 'etcd-cp-1', 2381)],
@@ -44,10 +46,17 @@ describe('The allow-list of API server requests', () => {
 		assert.match(posts[1]?.body ?? '', /"kind":"SelfSubjectReview"/);
 	});
 
-	it('limits access to nodes and pods to logs, port-forwards and read-only etcdctl commands', () => {
+	it('limits access to nodes and pods to logs, kubelet state, port-forwards and read-only etcdctl commands', () => {
 		const entering = all.filter(({ path }) => /\/(exec|attach|portforward|proxy|ephemeralcontainers)\b/.test(path));
-		assert.deepEqual(entering, [...made.kubeletLog, ...made.portForward, ...made.etcdctl]);
+		assert.deepEqual(entering, [
+			...made.kubeletLog,
+			...made.kubeletConfig,
+			...made.kubeletStats,
+			...made.portForward,
+			...made.etcdctl,
+		]);
 		assert.equal(made.kubeletLog[0]?.path, '/api/v1/nodes/..%2Fcp-1/proxy/logs/?query=kubelet&tailLines=100&boot=-1');
+		assert.equal(made.kubeletStats[0]?.path, '/api/v1/nodes/..%2Fcp-1/proxy/stats/summary');
 		const commands = made.etcdctl.map(({ path }) =>
 			new URLSearchParams(path.split('?')[1])
 				.getAll('command')
