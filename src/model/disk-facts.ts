@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { flag, number, text, texts, type Infer } from '../base/schema.ts';
+import { nodeSnapshotShape } from './node-snapshots.ts';
 import { member } from './values.ts';
 import { shownDistribution } from './log-facts.ts';
 
@@ -47,6 +48,17 @@ const keySpace = v.object({
 	largest: keyUses,
 });
 
+/** The keys of a database compared with those of another one, at the newest revision that both have. */
+export type ContentComparison = Infer<typeof contentComparison>;
+const contentComparison = v.object({
+	/** The path of the other one. */
+	document: text,
+	revision: number,
+	isSame: flag,
+	/** One of them has compacted that revision, so only the keys that have not changed since were compared. */
+	isPartial: v.exactOptional(flag),
+});
+
 export type StoredDatabase = Infer<typeof database>;
 const database = v.object({
 	path: text,
@@ -81,6 +93,8 @@ const database = v.object({
 	createdAt: v.exactOptional(text),
 	/** Of K3s and RKE2: they show which server token decrypts the CAs. */
 	tokenHashes: v.exactOptional(texts),
+	/** The addresses of the API servers that had a lease in `masterleases`. */
+	apiServers: v.exactOptional(texts),
 	members: v.array(member),
 	removedMembers: texts,
 	alarms: v.array(v.object({ memberId: text, alarm: text })),
@@ -94,6 +108,8 @@ const database = v.object({
 	keySpace,
 	/** HashKV at the newest revision that all given databases contain; missing if there is none. */
 	hash: v.exactOptional(v.object({ hash: number, revision: number, compactRevision: number })),
+	/** One for each other intact database that was read with it. */
+	comparisons: v.exactOptional(v.array(contentComparison)),
 });
 
 /** The SQLite database of K3s or RKE2. On a host, only a few pages of the main file are read, so values can be missing. */
@@ -200,6 +216,8 @@ export const diskShape = v.object({
 	snapFiles: number,
 	/** Files left by an interrupted or failed operation. */
 	leftovers: texts,
+	/** Saved by plans beside the folder `member`. Missing if there is none. */
+	nodeSnapshots: v.exactOptional(v.array(nodeSnapshotShape)),
 	damages: diskDamages,
 	/** Existing parts that could not be read. */
 	unread: v.array(v.object({ part, reason: text })),
