@@ -25,6 +25,7 @@ export { default as portInUse } from './port-in-use.ts';
 export { default as restartPending } from './restart-pending.ts';
 export { default as runtimeUnusable } from './runtime-unusable.ts';
 export { default as sharedKeyDiffers } from './shared-key-differs.ts';
+export { default as snapshotInDataDirectory } from './snapshot-in-data-directory.ts';
 export { default as sqliteCompactionBehind } from './sqlite-compaction-behind.ts';
 export { default as sqliteLarge } from './sqlite-large.ts';
 export { default as sqliteWalLarge } from './sqlite-wal-large.ts';

@@ -1,6 +1,8 @@
 import { formatBytes, MiB } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
+import type { Step } from '../../model/action.ts';
 import type { FileSystem, HostComponent, HostState } from '../../model/host.ts';
+import { nodeSnapshotsInWords } from '../../storage/analysis/node-snapshots.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { componentIn, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
@@ -55,6 +57,19 @@ function spaceInWords({ mountPoint, availableBytes, totalBytes }: FileSystem, { 
 	return t('{0} on {1} has {2} of {3} free.', mountPoint, name, formatBytes(availableBytes), formatBytes(totalBytes));
 }
 
+/** They are the only files in the data directory that etcd does not need. */
+function moveSnapshots({ folders }: FileSystem, machine: Machine): Step[] {
+	const { path = '', nodeSnapshots } = machine.state.etcdData ?? {};
+	if (!nodeSnapshots || !folders.includes(path)) {
+		return [];
+	}
+	const text = t(
+		'{0} Move these files to another machine. etcd does not use them.',
+		nodeSnapshotsInWords(machine.name, nodeSnapshots),
+	);
+	return [byHand(machine, text)];
+}
+
 function unwritable(disk: FileSystem, machine: Machine): Fault | undefined {
 	const { mountPoint, availableBytes, totalBytes, inodes } = disk;
 	if (disk.isReadOnly) {
@@ -76,7 +91,7 @@ function unwritable(disk: FileSystem, machine: Machine): Fault | undefined {
 		return {
 			message: spaceInWords(disk, machine),
 			because: t('the file system {0} is full', mountPoint),
-			steps: [byHand(machine, advice, ['du', '-xh', '--max-depth=2', mountPoint])],
+			steps: [...moveSnapshots(disk, machine), byHand(machine, advice, ['du', '-xh', '--max-depth=2', mountPoint])],
 		};
 	}
 	if (inodes && inodes.available < Math.min(100, inodes.total / 10)) {

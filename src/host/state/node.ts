@@ -1,4 +1,7 @@
+import { absolutePath } from '../../base/host-paths.ts';
 import type { EtcdFolder, HostComponent, HostState } from '../../model/host.ts';
+import { isNodeSnapshotName, type NodeSnapshot } from '../../model/node-snapshots.ts';
+import { findMissingMount } from '../data-directory.ts';
 import { setupOf } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { serviceOf } from '../systemd-unit.ts';
@@ -102,7 +105,7 @@ function nameDistribution({ kubelet }: Layout, etcdUnit: HostComponent | undefin
 
 function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undefined {
 	const answer = facts.ask('data', path);
-	const { exists, bytes, wal, created } = fieldsOf(answer);
+	const { exists, bytes, wal, created, snapshots } = fieldsOf(answer);
 	const createdAt = (numberOf(created) ?? 0) * 1000 || undefined;
 	return answer === undefined || facts.get('denied', path) !== undefined
 		? undefined
@@ -112,5 +115,17 @@ function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undefined {
 				databaseBytes: numberOf(bytes),
 				walFiles: numberOf(wal) ?? 0,
 				createdAt,
+				missingMount: findMissingMount(facts, [`${path}/member/snap`, facts.get('resolved', path)?.trim() || path]),
+				nodeSnapshots: parseNodeSnapshots(path, snapshots),
 			});
+}
+
+/** From `NAME:BYTES/NAME:BYTES/`. Undefined if there is none. */
+function parseNodeSnapshots(folder: string, answer = ''): NodeSnapshot[] | undefined {
+	const snapshots = answer.split('/').flatMap(entry => {
+		const [name = '', bytes] = entry.split(':');
+		const sizeBytes = numberOf(bytes);
+		return isNodeSnapshotName(name) && sizeBytes !== undefined ? [{ path: absolutePath(name, folder), sizeBytes }] : [];
+	});
+	return snapshots.length > 0 ? snapshots : undefined;
 }

@@ -1,3 +1,4 @@
+import { mountsScript } from '../data-directory.ts';
 import { putFunction } from '../host-facts.ts';
 import { planCases } from './plan-cases.ts';
 import { globCase } from './containerd.ts';
@@ -161,11 +162,14 @@ journal)
 	printf '%s\n' "$out" | thinned | ending 500 | put "lines $f" ;;
 data)
 	if hidden "$p/member/wal/x"; then denied "$p"; fi
+	readlink -f "$p" | put "resolved $p"
+	${mountsScript}
 	{
 		[ ! -d "$p" ] || echo exists=yes
 		echo "bytes=$(stat -L -c %s "$p/member/snap/db")"
 		echo "wal=$(ls "$p/member/wal" | grep -c '\.wal$')"
 		echo "created=$(stat -L -c %W "$p/member")"
+		echo "snapshots=$(cd "$p" && stat -c %n:%s quorum-snapshot-* | head -n 100 | tr '\n' /)"
 	} | put "$q" ;;
 disk)
 	while [ ! -e "$p" ] && [ "$p" != . ]; do p=$(dirname -- "$p"); done

@@ -5,6 +5,7 @@ import { component, health, savedLine } from './host-component-shape.ts';
 import { hostConnection } from './host-connection-shape.ts';
 import { rancherShape } from './host-rancher-shape.ts';
 import { sqliteShape } from '../disk-facts.ts';
+import { nodeSnapshotShape } from '../node-snapshots.ts';
 import { certificate, member } from '../values.ts';
 
 /** The parts of a host that can be unreadable. */
@@ -120,6 +121,10 @@ const etcdFolder = v.object({
 	createdAt: v.exactOptional(moment),
 	/** The member list in the database, by which a running etcd finds its peers. For K3s and RKE2, see `rancher`. */
 	members: v.exactOptional(v.array(member)),
+	/** A file system above it that /etc/fstab or the systemd `unit` should mount, and that is not mounted. */
+	missingMount: v.exactOptional(v.object({ point: text, unit: v.exactOptional(text) })),
+	/** Missing if there is none. */
+	nodeSnapshots: v.exactOptional(v.array(nodeSnapshotShape)),
 });
 
 export type Listener = Infer<typeof listener>;

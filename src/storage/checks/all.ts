@@ -19,6 +19,7 @@ export { default as membershipInconsistent } from './membership-inconsistent.ts'
 export { default as quotaNearLimit } from './quota-near-limit.ts';
 export { default as snapDamaged } from './snap-damaged.ts';
 export { default as snapshotChanged } from './snapshot-changed.ts';
+export { default as snapshotInDataDirectory } from './snapshot-in-data-directory.ts';
 export { default as snapshotWithoutHash } from './snapshot-without-hash.ts';
 export { default as sqliteCompactionBehind } from './sqlite-compaction-behind.ts';
 export { default as sqliteDamaged } from './sqlite-damaged.ts';

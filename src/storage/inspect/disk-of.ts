@@ -74,6 +74,7 @@ export async function diskOf(target: Target, signal: AbortSignal): Promise<Membe
 		walFiles: files.wal.length,
 		snapFiles: files.snaps.length,
 		leftovers: files.leftovers,
+		...(files.nodeSnapshots && { nodeSnapshots: files.nodeSnapshots }),
 		damages: {
 			count: target.damageCount,
 			kept: target.damages.slice(0, maxDamages).map(damage => damageOf(damage, target, wal)),

@@ -1,7 +1,8 @@
-import { readdirSync, statSync } from 'node:fs';
+import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { isNodeSnapshotName, type NodeSnapshot } from '../../model/node-snapshots.ts';
 import { parseWalName } from '../format/wal/wal-log.ts';
 import { findK3sData, isFolder, SeveralCandidates } from './candidates.ts';
 import { sqliteDatabaseOf } from './sqlite-files.ts';
@@ -16,6 +17,8 @@ export interface EtcdFiles {
 	readonly snaps: readonly string[];
 	/** Other relevant files: renamed snapshots and incomplete transfers. */
 	readonly leftovers: readonly string[];
+	/** Saved by plans beside the folder `member`. Missing if there is none. */
+	readonly nodeSnapshots?: NodeSnapshot[];
 	readonly unreadable: readonly { readonly folder: 'snap' | 'wal'; readonly reason: string }[];
 }
 
@@ -30,7 +33,8 @@ export function findEtcdFiles(path: string): EtcdFiles {
 	}
 	const names = namesIn(path);
 	if (names.includes('member')) {
-		return findEtcdFiles(join(path, 'member'));
+		const nodeSnapshots = names.filter(isNodeSnapshotName).flatMap(name => readNodeSnapshot(join(path, name)));
+		return { ...findEtcdFiles(join(path, 'member')), ...(nodeSnapshots.length > 0 && { nodeSnapshots }) };
 	}
 	const unreadable: EtcdFiles['unreadable'][number][] = [];
 	const paths = names.map(name => join(path, name));
@@ -57,6 +61,16 @@ export function findEtcdFiles(path: string): EtcdFiles {
 		throw new ExpectedError([t('No etcd files found in {0}: no db, no WAL, no snapshot.', path), ...reasons].join(' '));
 	}
 	return { ...found, unreadable };
+}
+
+/** Empty if etcdctl has renamed the file meanwhile. */
+function readNodeSnapshot(path: string): NodeSnapshot[] {
+	try {
+		const stats = lstatSync(storedPathOf(path), { throwIfNoEntry: false });
+		return stats?.isFile() ? [{ path, sizeBytes: stats.size }] : [];
+	} catch (error) {
+		throw new ExpectedError(t('Cannot read path {0}: {1}', path, messageOf(error)));
+	}
 }
 
 function expectedMessage(error: unknown): string {

@@ -271,6 +271,12 @@ const cases: readonly Case[] = [
 		message: /db\.tmp\.1/,
 	},
 	{
+		check: 'snapshot-in-data-directory',
+		disks: [diskOf(0, { walFiles: 1, nodeSnapshots: [{ path: '/disks/m0/saved.db', sizeBytes: 2 ** 20 }] })],
+		severity: 'warning',
+		message: /m0.* has 1 MiB of snapshots.*saved\.db \(1 MiB\)/,
+	},
+	{
 		check: 'clusters-differ',
 		disks: [diskOf(0), diskOf(1), diskOf(2, { clusterId: 'ffff' })],
 		severity: 'error',
