@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream';
+import { MiB } from '../base/bytes.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { orAborted } from '../base/or-aborted.ts';
@@ -38,6 +39,11 @@ export interface LiveValue {
 	readonly lease?: string;
 }
 
+interface ValuePage {
+	readonly page: LiveValue[];
+	readonly more: boolean;
+}
+
 interface LiveLease {
 	readonly id: string;
 	/** -1 if it has expired. */
@@ -71,6 +77,9 @@ const batch = 20;
 /** About 100 kB without values. */
 const largeBatch = 1000;
 const shortestRestMs = 5;
+/** So many values of the largest size fit into one response. */
+const smallBatch = 16;
+const batchBytes = 2 * MiB;
 
 /** Keys, leases and users of a running cluster, with the library `etcd3`. Never changes data; close it after use. */
 export class LiveKeys {
@@ -88,6 +97,11 @@ export class LiveKeys {
 	static async open(connection: Connection, secrets: Secrets, timeoutMs: number): Promise<LiveKeys> {
 		const access = await accessOf(connection, secrets);
 		const urls = await findKeyUrls(connection, access, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
+		return LiveKeys.openAt(urls, access, timeoutMs);
+	}
+
+	/** Uses the first of the URLs that responds. */
+	static async openAt(urls: readonly string[], access: Access, timeoutMs: number): Promise<LiveKeys> {
 		const sockets = new MemberSockets(urls, access, timeoutMs);
 		const { openEtcd3 } = await import('../etcd/client/etcd3.ts');
 		const relay = await openRelay(() => sockets.open());
@@ -103,7 +117,7 @@ export class LiveKeys {
 		this.#sockets.close();
 	}
 
-	/** Serializable, as all reads here: it works without quorum and causes no load on the other members. */
+	/** Serializable, as all reads here but `values`: it works without quorum and causes no load on the other members. */
 	async count(prefix: string): Promise<number> {
 		return (await this.countAt(prefix)).count;
 	}
@@ -168,6 +182,45 @@ export class LiveKeys {
 		const request = { key: Buffer.from(key), serializable: true };
 		const { kvs } = await this.#ask(() => this.#client.kv.range(request));
 		return kvs[0] && valueOf(kvs[0]);
+	}
+
+	/** The keys from `start` to before `end` with their values, page by page. Linearizable, so it misses no write. */
+	async *values(start: string, end: string, signal: AbortSignal): AsyncGenerator<LiveValue[]> {
+		let limit = smallBatch;
+		for (let from: string | undefined = start; from !== undefined;) {
+			signal.throwIfAborted();
+			const answer = await this.#readValues(from, end, limit);
+			if (!answer) {
+				limit = Math.ceil(limit / smallBatch);
+				continue;
+			}
+			const { page, more }: ValuePage = answer;
+			const last = page.at(-1);
+			from = more && last ? `${mapKeyOf(last.key)}\0` : undefined;
+			const bytes = page.reduce((sum, { value }) => sum + value.length, 0);
+			limit = bytes < batchBytes ? Math.min(limit * 2, largeBatch) : Math.ceil(limit / 2);
+			yield page;
+		}
+	}
+
+	/** Undefined if the response is too large, because large values follow many small ones. */
+	#readValues(start: string, end: string, limit: number): Promise<ValuePage | undefined> {
+		return this.#ask(async () => {
+			try {
+				const { kvs, more } = await this.#client.kv.range({ key: bufferOf(start), range_end: bufferOf(end), limit });
+				return { page: kvs.map(valueOf), more };
+			} catch (error) {
+				if (limit > 1 && /message larger than max/.test(messageOf(error))) {
+					return undefined;
+				}
+				throw error;
+			}
+		});
+	}
+
+	async hasLease(id: string): Promise<boolean> {
+		const { TTL } = await this.#ask(() => this.#client.leaseClient.leaseTimeToLive({ ID: String(leaseIdOf(id)) }));
+		return Number(TTL) >= 0;
 	}
 
 	/** Reports each change of a key, or of all keys with a prefix, until `signal` aborts. Continues after a lost connection. */
@@ -350,6 +403,11 @@ function valueOf(pair: IKeyValue): LiveValue {
 
 function hexOf(id: string): string {
 	return BigInt(id).toString(16);
+}
+
+/** The reverse of `hexOf`. A client can choose a negative ID. */
+export function leaseIdOf(hexadecimal: string): bigint {
+	return hexadecimal.startsWith('-') ? -BigInt(`0x${hexadecimal.slice(1)}`) : BigInt(`0x${hexadecimal}`);
 }
 
 function bufferOf(name: string): Buffer {

@@ -23,6 +23,20 @@ const withoutApiServer = {
 	readAt: v.exactOptional(number),
 };
 
+const replacedKey = {
+	key: text,
+	/** The revision of the key that is replaced; 0 if it did not exist. */
+	revision: number,
+	...withoutApiServer,
+};
+
+/** The calls that change keys. Each saves the old values first. */
+export type KeyCall = Extract<EtcdCall, { name: 'put' | 'put-secret' | 'delete' | 'undo' }>;
+
+export function isKeyCall(call: EtcdCall): call is KeyCall {
+	return ['put', 'put-secret', 'delete', 'undo'].includes(call.name);
+}
+
 /** Every call that changes a member or a cluster, or saves its data. The executor has one entry for each. */
 export type EtcdCall = Infer<typeof etcdCallShape>;
 export const etcdCallShape = v.variant('name', [
@@ -46,13 +60,12 @@ export const etcdCallShape = v.variant('name', [
 		/** Keys that changed after this revision are not overwritten. */
 		revision: number,
 	}),
+	v.object({ name: v.literal('put'), value: text, ...replacedKey }),
 	v.object({
-		name: v.literal('put'),
-		key: text,
-		value: text,
-		/** The revision of the key that is replaced; 0 if it did not exist. */
-		revision: number,
-		...withoutApiServer,
+		name: v.literal('put-secret'),
+		/** It contains a secret, so a journal does not have it. */
+		value: v.exactOptional(text),
+		...replacedKey,
 	}),
 	v.object({
 		name: v.literal('delete'),
@@ -61,6 +74,19 @@ export const etcdCallShape = v.variant('name', [
 		/** No key that changed after this revision is deleted. */
 		revision: number,
 		...withoutApiServer,
+	}),
+	v.object({
+		/** Writes the values that an earlier plan has kept. */
+		name: v.literal('undo'),
+		planId: text,
+		/** The range of that plan. */
+		key: text,
+		isPrefix: flag,
+		/** Also writes keys that were changed after that plan, or whose lease has expired. */
+		isForced: flag,
+		...withoutApiServer,
+		/** No key that changed after this revision is overwritten. */
+		readAt: number,
 	}),
 	v.object({ name: v.literal('defragment') }),
 	v.object({

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { moment, text, type Infer } from '../base/schema.ts';
+import { withoutSecretsInValue } from '../base/secrets.ts';
 import { isObject } from '../base/shapes.ts';
 import { withRenamed, type StoredFields, type StoredFormat } from '../base/stored-format.ts';
 import { actionShape } from './action-shape.ts';
@@ -32,7 +33,14 @@ export const journalFormat: StoredFormat<JournalEntry> = { version: 1, schema: e
 function upgrade(fields: StoredFields): StoredFields {
 	const { plan } = fields;
 	return isObject(plan) && Array.isArray(plan['steps'])
-		? { ...fields, plan: { ...plan, cluster: withRevision(plan['cluster']), steps: plan['steps'].map(withUndoAsText) } }
+		? {
+				...fields,
+				plan: {
+					...plan,
+					cluster: withRevision(plan['cluster']),
+					steps: plan['steps'].map(withUndoAsText).map(withoutSecretCommands),
+				},
+			}
 		: withRenamed(fields, 'told', 'reported');
 }
 
@@ -54,4 +62,15 @@ function withUndoAsText(step: unknown): unknown {
 	}
 	const words = ['member', 'update', undo.call.memberId, `--peer-urls=${undo.call.peerUrls.join(',')}`];
 	return { ...step, undo: etcdctl({ etcdctlFlags: [] }, undo.endpoint, ...words) };
+}
+
+/** Early journals of `keys put` have the old and the new value in their commands. A placeholder there could be copied. */
+function withoutSecretCommands(step: unknown): unknown {
+	if (!isObject(step) || step['id'] !== 'put') {
+		return step;
+	}
+	const hasSecret = (command: unknown): boolean =>
+		typeof command === 'string' && command.startsWith('etcdctl ') && withoutSecretsInValue(command) !== command;
+	const { undo, ...others } = step;
+	return { ...(hasSecret(undo) ? others : step), ...(hasSecret(step['command']) && { command: '' }) };
 }

@@ -27,6 +27,6 @@ function clipped(sentences: readonly string[], most: number): string[] {
 	const more = sentences.length - most;
 	return [
 		...sentences.slice(0, more === 1 ? most + 1 : most).map(sentence => `- ${sentence}`),
-		...(more > 1 ? [`- ${t('{0} more: see the full plan.', more)}`] : []),
+		...(more > 1 ? [`- ${t('{0} more lines: see the full plan.', more)}`] : []),
 	];
 }

@@ -1,6 +1,7 @@
 import { connectionFormat } from '../../src/etcd/connection/connection-format.ts';
 import { eventFormat } from '../../src/kubernetes/events/history.ts';
 import { journalFormat } from '../../src/operations/journal-format.ts';
+import { keptKeyFormat } from '../../src/operations/keys/kept-key.ts';
 import { lockFormat } from '../../src/operations/run/plan-lock.ts';
 import { recordingFormat } from '../../src/report/recording.ts';
 import { runFormat } from '../../src/report/run-format.ts';
@@ -13,6 +14,7 @@ const formats = {
 	event: eventFormat,
 	favorites: favoritesFormat,
 	journal: journalFormat,
+	keptKey: keptKeyFormat,
 	knownMembers: knownMembersFormat,
 	lock: lockFormat,
 	recording: recordingFormat,

@@ -54,6 +54,7 @@ const argumentsOf: Readonly<Record<string, readonly string[]>> = {
 	'keys get': ['k'],
 	'keys put': ['k', 'w'],
 	'keys delete': ['k'],
+	'keys undo': ['none'],
 	auth: [],
 	lease: [],
 	'certs renew': ['--hosts', '/dev/null'],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import { LiveKeys } from '../../src/keys/live-keys.ts';
 import { readClusterState } from '../../src/operations/run/cluster-state.ts';
-import { planEdit, type KeyEdit } from '../../src/operations/run/edit-keys.ts';
+import { planEdit, type EditOptions, type KeyEdit } from '../../src/operations/run/edit-keys.ts';
 import { executePlan, resumePlan } from '../../src/operations/run/execute-plan.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -46,8 +46,9 @@ describe('A change of keys beside a real API server', function () {
 		assert.equal(code, 2);
 	}
 
-	async function plan(edit: KeyEdit) {
-		return planEdit(await readClusterState(connection(), {}, 20_000, AbortSignal.timeout(20_000)), keys, edit);
+	async function plan(edit: KeyEdit, options: EditOptions = {}) {
+		const state = await readClusterState(connection(), {}, 20_000, AbortSignal.timeout(20_000));
+		return planEdit(state, keys, edit, options);
 	}
 
 	const running = /an API server is running/;
@@ -83,7 +84,7 @@ describe('A change of keys beside a real API server', function () {
 			{ key: '/registry/old/', isPrefix: true },
 			{ key: '/registry', isPrefix: true },
 		];
-		const plans = await Promise.all(edits.map(plan));
+		const plans = await Promise.all(edits.map(edit => plan(edit)));
 		const host = yesHost({
 			async approve({ wanted }) {
 				if (!server) await serve('/registry');
@@ -104,10 +105,11 @@ describe('A change of keys beside a real API server', function () {
 		const edit = { key: '/namespaces/default', isPrefix: false };
 		const inAnHour = Date.now() + 3_600_000;
 		mock.method(Date, 'now', () => inAnHour);
-		await assert.rejects(plan(edit), running);
+		const confirmed = { areApiServersStopped: true };
+		await assert.rejects(plan(edit, confirmed), running);
 		await server?.stop();
 		const runner = { connection: connection(), secrets: {}, folder: join(etcd.dir, 'plans') };
-		assert.equal((await executePlan(await plan(edit), runner, yesHost())).outcome, 'completed');
+		assert.equal((await executePlan(await plan(edit, confirmed), runner, yesHost())).outcome, 'completed');
 		assert.equal(await keys.count(edit.key), 0);
 	});
 

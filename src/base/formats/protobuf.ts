@@ -181,7 +181,7 @@ type Encodable = number | bigint | boolean | string | Uint8Array | readonly (str
 
 /** Encodes a flat message; a list becomes a repeated field. Omits zero and false, as in proto3. */
 export function encodeFields(fields: Readonly<Record<number, Encodable>>): Uint8Array {
-	const parts = Object.entries(fields).flatMap(([field, value]) => {
+	const parts = Object.entries(fields).flatMap(([field, value]): ArrayLike<number>[] => {
 		if (typeof value === 'string') {
 			return textField(Number(field), value);
 		}
@@ -194,17 +194,23 @@ export function encodeFields(fields: Readonly<Record<number, Encodable>>): Uint8
 			);
 		}
 		const number = BigInt(value);
-		return number === 0n ? [] : [...varintOf(BigInt(field) << 3n), ...varintOf(number)];
+		return number === 0n ? [] : [varintOf(BigInt(field) << 3n), varintOf(number)];
 	});
-	return Uint8Array.from(parts);
+	const message = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
+	let at = 0;
+	for (const part of parts) {
+		message.set(part, at);
+		at += part.length;
+	}
+	return message;
 }
 
-function textField(field: number, value: string): number[] {
+function textField(field: number, value: string): ArrayLike<number>[] {
 	return bytesField(field, new TextEncoder().encode(value));
 }
 
-function bytesField(field: number, bytes: Uint8Array): number[] {
-	return [...varintOf((BigInt(field) << 3n) | 2n), ...varintOf(BigInt(bytes.length)), ...bytes];
+function bytesField(field: number, bytes: Uint8Array): ArrayLike<number>[] {
+	return [varintOf((BigInt(field) << 3n) | 2n), varintOf(BigInt(bytes.length)), bytes];
 }
 
 function varintOf(value: bigint): number[] {

@@ -3,7 +3,9 @@ import type { LiveKeys, WatchHost } from '../../keys/live-keys.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { CertificateRequired } from '../../operations/in-pods.ts';
-import type { KeyEdit } from '../../operations/run/edit-keys.ts';
+import type { ClusterState } from '../../operations/cluster-state.ts';
+import type { Plan } from '../../operations/plan.ts';
+import type { EditOptions, KeyEdit } from '../../operations/run/edit-keys.ts';
 import { withConnectionFlags, type ConnectionFlags } from '../flags.ts';
 import { notify, print, printLines, revealOf } from '../print.ts';
 import { enterOf } from '../enter.ts';
@@ -45,16 +47,33 @@ export function keysCommand(exit: (code: number) => void): Command {
 			await withKeys(flags, keys => follow(keys, key, flags.prefix ?? false));
 			exit(0);
 		});
-	withOperationFlags(command.command('put <key> <value>'))
+	withChangeFlags(command.command('put <key> <value>'))
 		.description(t('Set the value of a key'))
-		.action(async (key: string, value: string, flags: OperationFlags) => exit(await edit(flags, { key, value })));
-	withOperationFlags(command.command('delete <key>'))
+		.action(async (key: string, value: string, flags: ChangeFlags) => exit(await edit(flags, { key, value })));
+	withChangeFlags(command.command('delete <key>'))
 		.description(t('Delete a key'))
 		.option('--prefix', t('delete all keys with this prefix'))
-		.action(async (key: string, { prefix = false, ...flags }: OperationFlags & { readonly prefix?: boolean }) =>
+		.action(async (key: string, { prefix = false, ...flags }: ChangeFlags & { readonly prefix?: boolean }) =>
 			exit(await edit(flags, { key, isPrefix: prefix })),
 		);
+	withChangeFlags(command.command('undo <plan>'))
+		.description(t('Restore the keys that a plan has deleted or overwritten'))
+		.option('--force', t('also restore keys that were changed later, or whose lease has expired'))
+		.action(async (id: string, { force = false, ...flags }: ChangeFlags & { readonly force?: boolean }) =>
+			exit(await undo(flags, id, force)),
+		);
 	return command;
+}
+
+interface ChangeFlags extends OperationFlags {
+	readonly apiServersStopped?: boolean;
+}
+
+function withChangeFlags(command: Command): Command {
+	return withOperationFlags(command).option(
+		'--api-servers-stopped',
+		t('confirm that all API servers are stopped, so that Kubernetes objects may be changed'),
+	);
 }
 
 export async function withKeys<T>(flags: ConnectionFlags, work: (keys: LiveKeys) => Promise<T>): Promise<T> {
@@ -93,12 +112,26 @@ async function follow(keys: LiveKeys, key: string, isPrefix: boolean): Promise<v
 	});
 }
 
-function edit(given: OperationFlags, change: KeyEdit): Promise<number> {
-	return operate(given, async (state, flags) => {
+async function edit(flags: ChangeFlags, change: KeyEdit): Promise<number> {
+	const { planEdit } = await import('../../operations/run/edit-keys.ts');
+	return operateOnKeys(flags, (state, keys, options) => planEdit(state, keys, change, options));
+}
+
+async function undo(flags: ChangeFlags, id: string, isForced: boolean): Promise<number> {
+	const { planUndo } = await import('../../operations/run/keys/plan-undo.ts');
+	return operateOnKeys(flags, (state, keys, options) =>
+		planUndo(state, keys, id, { ...options, askToForce: () => isForced }),
+	);
+}
+
+function operateOnKeys(
+	{ apiServersStopped = false, ...given }: ChangeFlags,
+	createPlan: (state: ClusterState, keys: LiveKeys, options: EditOptions) => Promise<Plan>,
+): Promise<number> {
+	return operate(given, (state, flags) => {
 		if (state.exec) {
 			throw new CertificateRequired(t('Quorum does not change keys with etcdctl in the pods. No changes were made.'));
 		}
-		const { planEdit } = await import('../../operations/run/edit-keys.ts');
-		return withKeys(flags, keys => planEdit(state, keys, change));
+		return withKeys(flags, keys => createPlan(state, keys, { areApiServersStopped: apiServersStopped }));
 	});
 }

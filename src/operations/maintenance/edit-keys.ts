@@ -1,21 +1,27 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { findPlaceholder, isSecretKey } from '../../storage/format/value-secrets.ts';
 import { addressFolder, foldersToGuard } from '../api-server-keys.ts';
 import { assertQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
-import type { EtcdCall } from '../etcd-call.ts';
+import type { KeyCall } from '../etcd-call.ts';
 import { etcdctl, operands } from '../etcdctl.ts';
+import { countKeys, hasSecret, listKeys, previewValue } from '../keys/keys-in-words.ts';
 import type { Plan } from '../plan.ts';
-import { callMs, healthy, planFor } from './parts.ts';
+import { callMs, healthy, planFor, planId } from './parts.ts';
 
 /** What is stored now, as the plan was created. */
 export interface StoredKeys {
 	/** Number of keys that are replaced or deleted. */
 	readonly count: number;
 	readonly revision: number;
-	/** The current value, if it is one line of text. */
-	readonly text?: string;
+	/** The current value of a single key. */
+	readonly value?: Uint8Array;
+	/** The printable names of the first keys with a prefix. */
+	readonly names?: readonly string[];
+	/** The folders directly below a prefix, with their number of keys. */
+	readonly folders?: readonly { readonly name: string; readonly count: number }[];
 	/** The lease of the key, in hexadecimal. */
 	readonly lease?: string;
 	/** The revision of the store. */
@@ -24,25 +30,31 @@ export interface StoredKeys {
 	readonly isConfined?: boolean;
 }
 
+/** The step reads and writes each value of a prefix, which can be a whole database. Each read has its own limit. */
+const manyKeysMs = 60 * 60_000;
+
 export function putPlan(state: ClusterState, key: string, value: string, stored: StoredKeys): Plan {
-	if (isSecretKey(new TextEncoder().encode(key))) {
+	const encoder = new TextEncoder();
+	if (isSecretKey(encoder.encode(key))) {
 		throw new ExpectedError(t('{0} can contain a secret, and plans are saved on disk. Use etcdctl put instead.', key));
 	}
 	refusePlaceholder(value);
-	const { count, revision, readAt, text, lease } = stored;
-	const call = { name: 'put', key, value, revision, unless: addressFolders(key, stored), readAt } as const;
+	const { revision, readAt, lease, isConfined } = stored;
+	const isSecret = hasSecret(key, value);
+	const fields = { key, value, revision, unless: addressFolders(key, isConfined), readAt };
 	const put = lease === undefined ? ['put'] : ['put', '--ignore-lease'];
-	return editPlan(state, call, {
+	const preview = (bytes: Uint8Array): string => previewValue(encoder.encode(key), bytes);
+	return planKeyCall(state, isSecret ? { name: 'put-secret', ...fields } : { name: 'put', ...fields }, {
 		title: t('Set the value of {0}', key),
-		args: [...put, ...operands(key, value)],
-		notes: lease === undefined ? [] : [t('The key keeps its lease {0}, and is deleted when that expires.', lease)],
-		losses: count === 0 ? [] : [t('The current value of {0} is replaced.', key)],
-		undo:
-			count === 0
-				? etcdctl(state, endpointOf(state), 'del', ...operands(key))
-				: text === undefined
-					? undefined
-					: etcdctl(state, endpointOf(state), ...put, ...operands(key, text)),
+		// A copied command must not write a placeholder.
+		command: isSecret
+			? `${etcdctl(state, endpointOf(state), ...put, '--', key)} "\${VALUE:?}"`
+			: etcdctl(state, endpointOf(state), ...put, ...operands(key, value)),
+		notes: [
+			t('New value: {0}', preview(encoder.encode(value))),
+			...(lease === undefined ? [] : [t('The key keeps its lease {0}, and is deleted when that expires.', lease)]),
+		],
+		losses: stored.value ? [t('The current value of {0} is replaced: {1}', key, preview(stored.value))] : [],
 	});
 }
 
@@ -61,24 +73,24 @@ function refusePlaceholder(value: string): void {
 }
 
 /** They have keys only while an API server runs. */
-function addressFolders(key: string, { isConfined }: StoredKeys): string[] {
+export function addressFolders(key: string, isConfined: boolean | undefined): string[] {
 	return foldersToGuard(key, isConfined).map(folder => folder + addressFolder);
 }
 
 export function deletePlan(state: ClusterState, key: string, isPrefix: boolean, stored: StoredKeys): Plan {
-	const { count, revision, readAt } = stored;
+	const { count, revision, readAt, names = [key], folders = [], isConfined } = stored;
 	if (count === 0) {
 		throw new ExpectedError(
 			isPrefix ? t('There are no keys with the prefix {0}.', key) : t('There is no key {0}.', key),
 		);
 	}
-	const call = { name: 'delete', key, isPrefix, revision, unless: addressFolders(key, stored), readAt } as const;
-	return editPlan(state, call, {
-		title: isPrefix ? t('Delete {0} keys with the prefix {1}', count, key) : t('Delete {0}', key),
-		args: ['del', ...(isPrefix ? ['--prefix'] : []), ...operands(key)],
-		notes: [],
-		losses: [t('{0} keys are deleted with their values.', count)],
-		undo: undefined,
+	const call = { name: 'delete', key, isPrefix, revision, unless: addressFolders(key, isConfined), readAt } as const;
+	const inFolders = folders.map(folder => `${folder.name} (${countKeys(folder.count)})`);
+	return planKeyCall(state, call, {
+		title: isPrefix ? t('Delete {0} with the prefix {1}', countKeys(count), key) : t('Delete {0}', key),
+		command: etcdctl(state, endpointOf(state), 'del', ...(isPrefix ? ['--prefix'] : []), ...operands(key)),
+		notes: inFolders.length > 1 ? [t('The prefix includes several folders, such as {0}.', inFolders.join(', '))] : [],
+		losses: [t('The plan deletes {0}:', countKeys(count)), ...listKeys({ count, names })],
 	});
 }
 
@@ -86,33 +98,39 @@ function endpointOf(state: ClusterState): string {
 	return (leaderOf(state) ?? liveVoters(state)[0])?.endpoint ?? '';
 }
 
-function editPlan(
+export function undoCommand(state: ClusterState, id: string, isForced = false): string {
+	const access =
+		state.name === '' ? [`--endpoints=${endpointOf(state)}`, ...state.etcdctlFlags] : [`--connection=${state.name}`];
+	return shellCommand(['quorum', 'keys', 'undo', id, ...(isForced ? ['--force'] : []), ...access, '--unlock']);
+}
+
+export function planKeyCall(
 	state: ClusterState,
-	call: Extract<EtcdCall, { name: 'put' | 'delete' }>,
-	about: {
-		readonly title: string;
-		readonly args: readonly string[];
-		readonly notes: readonly string[];
-		readonly losses: readonly string[];
-		readonly undo: string | undefined;
-	},
+	call: KeyCall,
+	{ title, command, notes, losses }: Pick<Plan, 'title' | 'notes' | 'losses'> & { readonly command: string },
 ): Plan {
 	assertQuorum(state);
-	const endpoint = endpointOf(state);
-	return planFor(state, call.name, {
-		title: about.title,
-		notes: [t('Nothing is changed if a key has changed since this plan was created.'), ...about.notes],
-		losses: about.losses,
+	const kind = call.name === 'put-secret' ? 'put' : call.name;
+	return planFor(state, kind, {
+		title,
+		notes: [
+			t('Nothing is changed if a key has changed since this plan was created.'),
+			t(
+				'Quorum first saves the old values in a private file on this machine, so that you can undo the plan. If you run etcdctl yourself, nothing is saved.',
+			),
+			...notes,
+		],
+		losses,
 		steps: [
 			{
-				id: call.name,
-				title: about.title,
-				action: { kind: 'etcd', endpoint, call },
-				command: etcdctl(state, endpoint, ...about.args),
+				id: kind,
+				title,
+				action: { kind: 'etcd', endpoint: endpointOf(state), call },
+				command,
 				precheck: healthy(state),
-				undo: about.undo ?? t('Cannot be undone, except by restoring an earlier snapshot.'),
+				undo: undoCommand(state, planId(state.takenAt, kind)),
 				canRepeat: true,
-				timeoutMs: callMs,
+				timeoutMs: 'isPrefix' in call && call.isPrefix ? manyKeysMs : callMs,
 			},
 		],
 	});

@@ -32,7 +32,7 @@ export async function openExecutors(
 	}
 	const sharing = join(folder, 'ssh');
 	return {
-		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id),
+		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),
 		ssh: sshExecutor(hosts, hostSecrets, sharing),
 		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),

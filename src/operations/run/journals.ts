@@ -15,6 +15,8 @@ import { detailsOf } from '../../base/node/errors.ts';
 import { readTextIfExists, readWithLimits } from '../../base/node/read-file.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { makeOwnFolder, replaceFile, writeOwnFile, writing } from '../../base/node/write-file.ts';
+import { withSecretValueAside } from './keys/pending-value.ts';
+import { planFile } from './plan-file.ts';
 
 /** An open journal; `write` resolves after the line is synced to disk. */
 export interface OpenJournal {
@@ -34,7 +36,7 @@ export function createJournal(folder: string, plan: Plan, at: number): Promise<O
 	const path = pathOf(folder, plan.id);
 	return writing(path, async () => {
 		await makeOwnFolder(dirname(path));
-		const line = Buffer.from(lineOf({ kind: 'plan', at, plan }));
+		const line = Buffer.from(lineOf({ kind: 'plan', at, plan: await withSecretValueAside(plan, folder) }));
 		await replaceFile(path, line, { isPrivate: true, isNew: true });
 		return journalIn(path, await open(path, 'r+'), line.length);
 	});
@@ -99,10 +101,7 @@ export async function journalIds(folder: string): Promise<string[]> {
 }
 
 function pathOf(folder: string, id: string): string {
-	if (!/^[\w.-]+$/.test(id) || id.startsWith('.')) {
-		throw new ExpectedError(t('"{0}" is not a valid plan ID.', id));
-	}
-	return join(folder, 'plans', `${id}.jsonl`);
+	return planFile(folder, 'plans', id, 'jsonl');
 }
 
 function journalIn(path: string, file: FileHandle, from: number): OpenJournal {

@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { sleep } from '../../base/node/wait.ts';
 import type { LiveKeys } from '../../keys/live-keys.ts';
@@ -56,6 +57,22 @@ export async function refuseServedKeys(
 					),
 		);
 	}
+}
+
+/** Only the user can know whether the API servers of an object have stopped. */
+export class ApiServerUnknown extends ExpectedError {}
+
+/**
+ * An API server leaves no sign of life in an etcd that it cannot reach, or that has only some resources, such as events. A
+ * user can also lack the permission to see the sign.
+ */
+export function refuseObject(key: Uint8Array): never {
+	const reason = t(
+		'{0} is a Kubernetes object, and Quorum cannot rule out that an API server is using it. Use kubectl, or stop all API servers first.',
+		printable(key),
+	);
+	const next = forFrontEnd({ commandLine: [t('If they are stopped, add --api-servers-stopped.')], editor: [] });
+	throw new ApiServerUnknown([reason, ...next].join(' '));
 }
 
 async function findServedPrefix(

@@ -2,15 +2,16 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { ExpectedError } from '../../../src/base/errors.ts';
 import { deletePlan, putPlan } from '../../../src/operations/maintenance/edit-keys.ts';
+import { runbook } from '../../../src/operations/runbook.ts';
 import { decodeValue } from '../../../src/storage/format/decoded-value.ts';
 import { stateOf } from '../../support/cluster-state.ts';
 
-const stored = { count: 1, revision: 7, readAt: 9, text: 'old' };
+const stored = { count: 1, revision: 7, readAt: 9, value: Buffer.from('old') };
 
 describe('A plan that changes keys', () => {
 	it('contains the revision that it replaces and how to undo it', () => {
-		const { steps } = putPlan(stateOf(), '/app/config', 'new value', stored);
-		const { text: _, count: __, ...expected } = stored;
+		const { id, steps, losses } = putPlan(stateOf(), '/app/config', 'new value', stored);
+		const { value: _, count: __, ...expected } = stored;
 		assert.deepEqual(steps[0]?.action, {
 			kind: 'etcd',
 			endpoint: steps[0]?.action.kind === 'etcd' ? steps[0].action.endpoint : '',
@@ -23,14 +24,31 @@ describe('A plan that changes keys', () => {
 			},
 		});
 		assert.match(steps[0]?.command ?? '', /put \/app\/config 'new value'$/);
-		assert.match(steps[0]?.undo ?? '', /put \/app\/config old$/);
+		assert.ok(steps[0]?.undo?.startsWith(`quorum keys undo ${id} `));
+		assert.deepEqual(losses, ['The current value of /app/config is replaced: old']);
 	});
 
-	it('keeps the lease in its command and in the undo', () => {
+	it('keeps the lease in its command', () => {
 		const { steps, notes } = putPlan(stateOf(), '/app/config', '-1', { ...stored, lease: '1a' });
 		assert.match(steps[0]?.command ?? '', /put --ignore-lease -- \/app\/config -1$/);
-		assert.match(steps[0]?.undo ?? '', /put --ignore-lease \/app\/config old$/);
 		assert.match(notes.join(' '), /keeps its lease 1a/);
+	});
+
+	it('has no secret of either value in its runbook, and no placeholder in its command', () => {
+		for (const text of [
+			'{"host":"db1","password":"hunter2"}',
+			'postgres://app:hunter2@db1/shop',
+			'a: b\ntoken: hunter2\n',
+		]) {
+			const plan = putPlan(stateOf(), '/app/config', text, { ...stored, value: Buffer.from(text) });
+			assert.doesNotMatch(runbook(plan), /hunter2/);
+			assert.match(plan.steps[0]?.command ?? '', /put -- \/app\/config "\$\{VALUE:\?\}"$/);
+		}
+	});
+
+	it('lists the keys that it deletes, and counts those that do not fit', () => {
+		const { losses } = deletePlan(stateOf(), '/a/', true, { ...stored, count: 5, names: ['/a/1', '/a/2'] });
+		assert.deepEqual(losses, ['The plan deletes 5 keys:', '/a/1', '/a/2', 'and 3 more']);
 	});
 
 	it('is refused for each value in which Quorum has hidden something', () => {

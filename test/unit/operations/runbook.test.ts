@@ -48,7 +48,7 @@ describe('The runbook', () => {
 		const lines = planSummary(planOf(steps, { notes: many('Note'), losses: many('Key') }), '/plan.md').split('\n');
 		assert.ok(lines.length <= 40, String(lines.length));
 		assert.ok(lines.includes('3. Part 2') && lines.some(line => line.endsWith('/plan.md')));
-		assert.deepEqual(lines.slice(-2), ['- Key 8', '- 491 more: see the full plan.']);
+		assert.deepEqual(lines.slice(-2), ['- Key 8', '- 491 more lines: see the full plan.']);
 	});
 
 	it('contains a complete command to resume it, without a password', () => {

@@ -2,7 +2,7 @@ import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { Status } from '../../../model/facts.ts';
-import type { MemberRef } from '../../etcd-call.ts';
+import { isKeyCall, type KeyCall, type MemberRef } from '../../etcd-call.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import { memberInWords } from '../../condition-in-words.ts';
 import type { EtcdAction, EtcdCondition } from '../../plan.ts';
@@ -10,7 +10,9 @@ import type { Access } from '../../../net/access.ts';
 import { sleep } from '../../../base/node/wait.ts';
 import { calls, type Call } from '../../../etcd/client/calls.ts';
 import { MemberClient, type Budget } from '../../../etcd/client/member-client.ts';
+import { LiveKeys } from '../../../keys/live-keys.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
+import { changeKeys, type PlanPlace } from './change-keys.ts';
 import { changingCall } from './changing-calls.ts';
 import { findMember, seenOf } from './conditions.ts';
 import type { MemberReader } from './member-reader.ts';
@@ -22,19 +24,20 @@ const lookMs = 5000;
 
 /**
  * Runs calls on the members of exactly one cluster. Only the plan runner may use it. `savedId` is the cluster of which a
- * snapshot may be saved, because a restore first saves the cluster that it replaces.
+ * snapshot may be saved, because a restore first saves the cluster that it replaces. Without `place`, no key is changed.
  */
 export function etcdExecutor(
 	access: Access,
 	clusterId: string,
 	savedId = clusterId,
+	place?: PlanPlace,
 ): Executor<EtcdAction, EtcdCondition> {
 	return {
 		act: (action, { deadline, timeoutMs, ...run }) => {
 			const id = action.call.name === 'snapshot' ? savedId : clusterId;
 			// A changing call is not interrupted when the user cancels.
 			const client = new ClusterClient(action.endpoint, access, { signal: deadline, timeoutMs }, id);
-			return inWords(() => act(action, client, { deadline, timeoutMs, ...run }), [client]);
+			return inWords(() => act(action, client, { deadline, timeoutMs, ...run }, { access, place }), [client]);
 		},
 		ask: ({ endpoints, question }, { deadline }) => {
 			const newBudget = (): Budget => ({
@@ -65,7 +68,17 @@ export async function readOwnStatus({ memberId }: EtcdAction, client: MemberRead
 	return found;
 }
 
-async function act(action: EtcdAction, client: MemberClient, run: StepRun): Promise<string | undefined> {
+interface KeyAccess {
+	readonly access: Access;
+	readonly place: PlanPlace | undefined;
+}
+
+async function act(
+	action: EtcdAction,
+	client: MemberClient,
+	run: StepRun,
+	keyAccess: KeyAccess,
+): Promise<string | undefined> {
 	const { call } = action;
 	if (call.name === 'snapshot-on-node' || call.name === 'verify-on-node') {
 		throw new ExpectedError(t('Steps of type {0} cannot run here. Do this step manually.', call.name));
@@ -77,9 +90,32 @@ async function act(action: EtcdAction, client: MemberClient, run: StepRun): Prom
 	if (call.name === 'reapply') {
 		return reapply(client, call);
 	}
+	if (isKeyCall(call)) {
+		return actOnKeys(call, client, run, keyAccess);
+	}
 	const member = call.name === 'member-promote' ? await idOf(call.member, client) : undefined;
 	await untilAccepted(() => client.call(changingCall(call, member)), run);
 	return call.name === 'defragment' ? measureFreed(client, found.dbSizeBytes, run) : undefined;
+}
+
+/** Time limit for one page of values. */
+const pageMs = 60_000;
+
+async function actOnKeys(
+	call: KeyCall,
+	client: MemberClient,
+	run: StepRun,
+	{ access, place }: KeyAccess,
+): Promise<string | undefined> {
+	if (!place) {
+		throw new ExpectedError(t('Steps of type {0} cannot run here. Do this step manually.', call.name));
+	}
+	const keys = await LiveKeys.openAt([client.endpoint], access, pageMs);
+	try {
+		return await changeKeys(call, { ...place, keys, client, run });
+	} finally {
+		keys.close();
+	}
 }
 
 /** The defragmentation has succeeded, also if the member does not report its new size. */

@@ -100,13 +100,6 @@ describe('The plan runner', () => {
 		await assert.rejects(act((await start()).url, { name: 'member-promote', member: { id: '2' } }), /does not contain/);
 	});
 
-	it('fails if etcd finds that a key has changed', async () => {
-		const { url } = await start();
-		const key = { key: 'a', revision: 5, unless: [] };
-		await assert.rejects(act(url, { name: 'put', value: 'b', ...key }), /Nothing was changed/);
-		await assert.rejects(act(url, { name: 'delete', isPrefix: false, ...key }), /Nothing was changed/);
-	});
-
 	it('saves no snapshot that would fill the disk', async () => {
 		// A double of a client whose first piece announces 4 PiB.
 		const client = {
@@ -160,6 +153,7 @@ describe('No plan is made', () => {
 			countAt: async () => ({ count: 1, revision: 5 }),
 			revisionAt: async () => 5,
 			search: async () => ({ names: [] }),
+			page: async () => ({ rows: [] }),
 			all: () => [[{ name }]],
 			value: async () => undefined,
 		} as unknown as LiveKeys;
