@@ -18,7 +18,8 @@ class KeyNode extends OutlineNode {
 		const isFolder = row.kind === 'folder';
 		const common = {
 			id: `${cluster}/keys/${row.name}`,
-			label: printable(bytesOf(row.name.slice(above.length))),
+			// A key can have the name of its folder.
+			label: printable(bytesOf(row.name.slice(above.length) || row.name)),
 			tooltip: printable(bytesOf(row.name)),
 		};
 		const command = { command: 'quorum.showKey', title: t('Show Key'), arguments: [{ key: cluster, name: row.name }] };

@@ -56,7 +56,8 @@ export async function keyTargetOf(app: App, node: unknown): Promise<KeyTarget | 
 		typeof given === 'string'
 			? given
 			: place && encodeName((await window.showInputBox({ prompt, ignoreFocusOut: true })) ?? '');
-	return place && name ? { ...place, name, isPrefix: isPrefix || name.endsWith('/') } : undefined;
+	// A row says what it is: the name of a single key can end with a slash, too.
+	return place && name ? { ...place, name, isPrefix: name === given ? isPrefix : name.endsWith('/') } : undefined;
 }
 
 /** A typed key in the form of `mapKeyOf`. */

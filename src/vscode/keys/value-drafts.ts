@@ -14,6 +14,8 @@ import {
 	type TextDocument,
 } from 'vscode';
 import type { LiveKeys } from '../../keys/live-keys.ts';
+import { ValueMask } from '../../keys/value-mask.ts';
+import { bytesOf } from '../../storage/format/live-keys.ts';
 import { t } from '../../base/localize.ts';
 
 export const valueScheme = 'quorum-value';
@@ -27,8 +29,10 @@ export interface ValueDraft {
 	readonly name: string;
 	/** The stored value that the edit is based on. */
 	base: { readonly revision: number; readonly text: string };
-	/** The last text that was put into a plan. */
+	readonly mask: ValueMask;
+	/** The last value that was put into a plan. */
 	planned?: string;
+	/** As the editor shows it. */
 	text: string;
 	modifiedAt: number;
 }
@@ -51,10 +55,14 @@ export class ValueDrafts implements FileSystemProvider, CodeLensProvider {
 		if (!draft) {
 			// The time keeps a tab from before a reload from getting the draft of another cluster.
 			const uri = Uri.from({ scheme: valueScheme, path: `/${title}`, query: `${Date.now()}.${this.#drafts.length}` });
-			draft = { uri, keys, name, base, text: base.text, modifiedAt: Date.now() };
+			const mask = new ValueMask(bytesOf(name));
+			draft = { uri, keys, name, base, mask, text: mask.show(base.text), modifiedAt: Date.now() };
 			this.#drafts.push(draft);
-		} else if (!isDirty(draft.uri) && [draft.base.text, base.text].includes(draft.text)) {
-			Object.assign(draft, { base, text: base.text, modifiedAt: Date.now() });
+		} else if (
+			!isDirty(draft.uri) &&
+			[draft.base.text, base.text].includes(draft.mask.restore(draft.text, draft.base.text))
+		) {
+			Object.assign(draft, { base, text: draft.mask.show(base.text), modifiedAt: Date.now() });
 			this.#changed.fire([{ type: FileChangeType.Changed, uri: draft.uri }]);
 		}
 		return draft;

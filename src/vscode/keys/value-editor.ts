@@ -16,11 +16,15 @@ let registered: ValueDrafts | undefined;
 export async function openValue({ keys, name }: KeyTarget, base: ValueDraft['base']): Promise<void> {
 	registered ??= register();
 	const title = printable(bytesOf(name.split('/').filter(Boolean).join('/')));
-	const { uri } = registered.open(keys, name, title, base, each => documentOf(each)?.isDirty ?? false);
+	const { uri, mask } = registered.open(keys, name, title, base, each => documentOf(each)?.isDirty ?? false);
 	await window.showTextDocument(uri, { preview: false });
-	if (base.text.includes('\r') && /(?<!\r)\n|\r(?!\n)/.test(base.text)) {
-		void window.showWarningMessage(t('This value has mixed line endings. Saving it makes them all the same.'));
+	if (mask.hasSecrets) {
+		void window.showInformationMessage(placeholderHint());
 	}
+}
+
+export function placeholderHint(): string {
+	return t('Secrets are hidden. Leave a placeholder such as {0} in place to keep its secret.', '(removed 1)');
 }
 
 /** Plans the change to the text of an editor. Nothing is written if the key has changed since it was opened. */
@@ -31,7 +35,7 @@ export async function saveValue(app: App, uri: Uri): Promise<PlanEnd | undefined
 		throw new ExpectedError(t('The connection of this value has changed. Copy your text, and open the value again.'));
 	}
 	const { keys, name } = draft;
-	const value = documentOf(uri)?.getText() ?? draft.text;
+	const value = draft.mask.restore(documentOf(uri)?.getText() ?? draft.text, draft.base.text);
 	const stored = await keys.value(bytesOf(name));
 	const now = { revision: stored?.revision ?? 0, text: (stored && storedText(stored.value)) ?? '' };
 	if (stored && now.text === value) {
@@ -61,7 +65,7 @@ async function offerComparison(app: App, draft: ValueDraft, now: ValueDraft['bas
 	const detail = t('Compare the stored value with yours, then save again.');
 	if ((await window.showWarningMessage(message, { modal: true, detail }, compare)) === compare) {
 		const kind = `stored-${draft.uri.query}`;
-		app.documents.register(kind, async () => now.text);
+		app.documents.register(kind, async () => draft.mask.show(now.text));
 		const title = t('{0}: in the cluster ↔ your value', key);
 		await commands.executeCommand('vscode.diff', documentUri(kind, key, String(now.revision)), draft.uri, title);
 		draft.base = now;

@@ -7,6 +7,7 @@ import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
 import { standingOf } from '../../operations/journal.ts';
+import { findKeyCall } from '../../operations/keys/undo-plan.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { changesCluster, type Plan } from '../../operations/plan.ts';
 import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../operations/run/execute-plan.ts';
@@ -141,13 +142,22 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 			...(end.freedBytes === undefined ? [] : [freedInWords(end.freedBytes)]),
 			...stepsAfterPlan(plan).flatMap(step => [stepText(step), ...shownCommands(step).map(each => `\`${each}\``)]),
 		];
-		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, []);
+		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, undoButtons(app, part, walk));
 		if (diagnose !== undefined && app.clusters.stateOf(part.key).diagnosis) {
 			void diagnoseAfter(app, part.key, diagnose);
 		}
 	} else {
 		showStop(app, part, walk, end);
 	}
+}
+
+/** The button stays usable, because the user can cancel a question before the new plan takes the place of this one. */
+function undoButtons(app: App, part: PlanPart, { plan, saved }: Walk): Button[] {
+	if (!saved || !findKeyCall(plan)) {
+		return [];
+	}
+	const undo = async (): Promise<unknown> => (await import('../keys/undo-keys.ts')).undoKeys(app, saved.key, plan.id);
+	return [part.button(t('Undo…'), undo, { isRepeatable: true }), runbookButton(app, plan)];
 }
 
 /** A diagnosis that is still running has seen the cluster before the last step, and a new one would only join it. */
