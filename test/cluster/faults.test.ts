@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { cluster, type NodeName } from './shared-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
-import { renewCommand } from '../../src/operations/maintenance/renew-certificates.ts';
 import { captureState, kubectlOn } from './saved/capture.ts';
 import { compareAndSave } from './saved/compare.ts';
 import { recordScenario, type Scenario } from './scenarios.ts';
@@ -90,7 +89,9 @@ const faults: readonly Fault[] = [
 		node: 'cp3',
 		make: expire,
 		until: 'sleep 5',
-		undo: renewCommand,
+		undo: ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client', 'apiserver-etcd-client']
+			.map(name => `kubeadm certs renew ${name}`)
+			.join(' && '),
 	},
 	{
 		scenario: 'kubelet-stopped',

@@ -4,7 +4,7 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
-import { startWindow, webviewOf } from './workbench.ts';
+import { notification, openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
 
@@ -33,9 +33,17 @@ describe('A certificate that expires soon @release', function () {
 
 	it('is renewed with the plan on its card, without a restart', async () => {
 		const { page } = window;
+		const pick = (text: string): Promise<void> =>
+			page.locator('.quick-input-list .monaco-list-row', { hasText: text }).click();
+		await openView(window);
 		await window.runCommand('Quorum: Diagnose etcd');
 		const renew = webviewOf(window).locator('main').getByRole('link', { name: 'Renew Certificates…' });
 		await renew.click({ timeout: 60_000 });
+		await pick('Renew with kubeadm over SSH');
+		await page.locator('.quick-input-widget:visible', { hasText: 'Hosts, or the path of a hosts file' }).waitFor();
+		await page.keyboard.press('Escape');
+		await renew.click();
+		await pick('Renew Manually');
 		await planOf(window, 'Renew the certificates of m0').locator('a:focus', { hasText: 'Run Plan' }).waitFor();
 		await page.keyboard.press('Enter');
 		await buttonOfPlan(window, 'Mark as Done');
@@ -46,6 +54,12 @@ describe('A certificate that expires soon @release', function () {
 		await buttonOfPlan(window, 'Mark as Done');
 		await planOf(window, 'to a safe place').waitFor();
 		await window.screenshot('renew');
+		// The plan could not be answered under another name.
+		await pointInMenu(window, rowOf(window, /^shop/), 'Rename Connection');
+		await page.keyboard.press('Enter');
+		await notification(window, 'is still running');
+		await pressInPlan(window, 'Mark as Done');
+		await planOf(window, 'serves a certificate that expires on').waitFor();
 		const renewed = await cluster.pki?.issue('renewed', {
 			ipAddresses: ['127.0.0.1'],
 			usages: ['serverAuth', 'clientAuth'],
@@ -53,7 +67,6 @@ describe('A certificate that expires soon @release', function () {
 		for (const part of ['cert', 'key'] as const) {
 			copyFileSync(renewed?.[part] ?? '', cluster.pki?.server[part] ?? '');
 		}
-		await pressInPlan(window, 'Mark as Done');
 		await planOf(window, 'completed').waitFor();
 		await renew.waitFor({ state: 'detached' });
 	});

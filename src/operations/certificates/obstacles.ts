@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { expiredAuthorityAdvice, workerAdvice } from '../../host/renewal.ts';
 import { kubeletCertificate } from '../../host/renewal-scripts.ts';
@@ -31,10 +32,18 @@ function obstacleOn(node: SurveyedNode): string | undefined {
 		return inWords(renewCertificates(node.installation, { component: 'kubelet', name: node.hostname }));
 	}
 	if (!node.isRoot) {
-		return t('Run this command as root on a node, or name the nodes with --ssh.');
+		return forFrontEnd({
+			commandLine: t('Run this command as root on a node, or name the nodes with --ssh.'),
+			editor: t('Log in as root, or as a user who can run sudo without a password.'),
+		});
 	}
 	if (role === 'none') {
-		return t('This is not a node of kubeadm: /etc/kubernetes/kubelet.conf is missing. Name the nodes with --ssh.');
+		return forFrontEnd({
+			commandLine: t(
+				'This is not a node of kubeadm: /etc/kubernetes/kubelet.conf is missing. Name the nodes with --ssh.',
+			),
+			editor: t('This is not a node of kubeadm: /etc/kubernetes/kubelet.conf is missing.'),
+		});
 	}
 	if (role === 'no-manifest') {
 		return t('/etc/kubernetes/manifests/kube-apiserver.yaml is missing. Restore it first.');

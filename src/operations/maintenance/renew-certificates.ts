@@ -1,15 +1,9 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
 import { renewCertificates, renewsByRestart } from '../../procedures/renew-certificates.ts';
 import { isLive, memberNamed, nameOrId, type ClusterState } from '../cluster-state.ts';
-import type { Plan } from '../plan.ts';
+import type { EtcdCondition, Plan } from '../plan.ts';
 import { installationIn, instructionsOf, targetOf } from './by-installation.ts';
 import { beforeInterruption, healthy, needsEveryVoter, planFor, settleMs } from './parts.ts';
-
-/** The certificates that kubeadm issues from the CA of etcd on each node, all on the same day. */
-const certificates = ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client', 'apiserver-etcd-client'];
-
-export const renewCommand = certificates.map(each => shellCommand(['kubeadm', 'certs', 'renew', each])).join(' && ');
 
 /** The user renews the certificates, because that needs the key of the CA. Throws `ExpectedError` for an unknown member. */
 export function renewCertificatesPlan(state: ClusterState, member: string): Plan {
@@ -18,19 +12,20 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 	const title = t('Renew the certificates of {0}', name);
 	const installation = installationIn(state);
 	const steps = renewCertificates(installation, targetOf(state, target));
-	const isGuided = installation.kind !== 'kubeadm' && installation.kind !== 'unknown';
 	const isRestart = renewsByRestart(installation);
-	const instructions = isGuided
-		? instructionsOf(steps)
-		: [
-				t('On the host of {0}, copy /etc/kubernetes/pki to a safe place.', name),
-				t(
-					'With kubeadm, run the command. Otherwise, issue server and peer certificates with the same names from the same CA, and replace the files.',
-				),
-				t(
-					'The other certificates of kubeadm expire on the same day. To renew all of them, run `quorum certs renew --unlock` as root on that host instead.',
-				),
-			];
+	// On the others, a program renews the certificates and keeps the old ones.
+	const isByHand = installation.kind === 'unit' || installation.kind === 'unknown';
+	const instructions = [
+		...(isByHand ? [t('On the host of {0}, copy the certificates and their keys to a safe place.', name)] : []),
+		...instructionsOf(steps),
+	];
+	// With an expired certificate, it is not among the members that responded.
+	const isHealthy = {
+		...healthy(state),
+		...(target.endpoint && !target.isLearner && { endpoints: [target.endpoint] }),
+	};
+	const endpoints = !state.exec && target.endpoint?.startsWith('https:') ? [target.endpoint] : [];
+	const isRenewed: EtcdCondition = { kind: 'etcd', endpoints, question: { name: 'certificate-renewed' } };
 	return planFor(state, 'renew-certificates', {
 		title,
 		notes: isRestart
@@ -43,12 +38,11 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 				id: 'renew',
 				title,
 				action: { kind: 'manual', instructions },
-				command: isGuided ? '' : renewCommand,
+				command: '',
 				...(isRestart &&
 					isLive(target) && { precheck: { kind: 'all', conditions: beforeInterruption(state, target) } }),
-				// With an expired certificate, it is not among the members that responded.
-				postcheck: { ...healthy(state), ...(target.endpoint && !target.isLearner && { endpoints: [target.endpoint] }) },
-				...(!isGuided && { undo: t('Restore the files from the copy.') }),
+				postcheck: endpoints.length > 0 ? { kind: 'all', conditions: [isRenewed, isHealthy] } : isHealthy,
+				...(isByHand && { undo: t('Restore the files from the copy.') }),
 				canRepeat: true,
 				timeoutMs: settleMs,
 			},

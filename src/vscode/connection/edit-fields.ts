@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
+import { PlanPart } from '../operations/plan-part.ts';
 import { draftOf, guessedPlain, pointsElsewhere, secretsOf, type Draft } from './draft.ts';
 import { securityChoices, securityStep, stepsOf, type TextField, type Typed } from './fields.ts';
 import { resolvePaths } from './local-paths.ts';
@@ -103,6 +104,7 @@ async function save(app: App, shown: SavedConnection, draft: Draft): Promise<Sav
 	if (!pointsElsewhere(shown.connection, draft.connection)) {
 		return app.connections.save(draft.connection, secretsOf(draft), shown);
 	}
+	await PlanPart.refuseWhileRunning(shown.key);
 	const { access: _, ...connection } = draft.connection;
 	const saved = await app.connections.save(connection, secretsOf({ ...draft, hasUser: false }), shown);
 	app.openKeys.close(shown.key);

@@ -20,6 +20,7 @@ export async function removeConnection(app: App, cluster?: unknown): Promise<voi
 	const question = t('Remove connection {0} and its password?', saved.connection.name);
 	if ((await window.showWarningMessage(question, { modal: true }, remove)) === remove) {
 		await waitForDiagnosis(app, saved.key);
+		await (await import('../operations/plan-part.ts')).PlanPart.refuseWhileRunning(saved.key);
 		await app.connections.remove(saved);
 		app.openKeys.close(saved.key);
 		app.clusters.forget(saved.key);

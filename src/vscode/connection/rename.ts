@@ -1,6 +1,7 @@
 import { ConfigurationTarget, workspace } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
+import { PlanPart } from '../operations/plan-part.ts';
 import { nameProblem } from './draft.ts';
 import type { SavedConnection } from './saved-connection.ts';
 import { askText, isLeft } from './steps.ts';
@@ -8,6 +9,7 @@ import { waitForDiagnosis } from './wait-for-diagnosis.ts';
 
 /** Renames a user connection with all that belongs to it. Undefined if the user cancels. */
 export async function askNewName(app: App, before: SavedConnection): Promise<SavedConnection | undefined> {
+	await PlanPart.refuseWhileRunning(before.key);
 	const findProblem = async (name: string): Promise<string | undefined> => {
 		const others = (await app.connections.all()).filter(({ key }) => key !== before.key);
 		return nameProblem(
@@ -28,6 +30,7 @@ export async function askNewName(app: App, before: SavedConnection): Promise<Sav
 	if (!current || name === current.connection.name) {
 		return undefined;
 	}
+	await PlanPart.refuseWhileRunning(before.key);
 	const saved = await app.connections.save(
 		{ ...current.connection, name },
 		await app.connections.secretsOf(current),

@@ -102,7 +102,11 @@ function memberIdOf(subject: Subject | undefined): string | undefined {
 }
 
 /** Creates the plan for a repair. `memberId` is the member of the finding. */
-export function repairOperation(repair: Repair, memberId: string | undefined, quotaBytes?: number): Operation {
+export function repairOperation(
+	repair: Exclude<Repair, 'renew'>,
+	memberId: string | undefined,
+	quotaBytes?: number,
+): Operation {
 	return {
 		label: repairLabel(repair, quotaBytes).replace('…', ''),
 		plan: async (state, findFiles) => {
@@ -111,11 +115,6 @@ export function repairOperation(repair: Repair, memberId: string | undefined, qu
 			switch (repair) {
 				case 'compact':
 					return cluster.planCompaction(state);
-				case 'renew':
-					return (await import('../../operations/maintenance/renew-certificates.ts')).renewCertificatesPlan(
-						state,
-						memberId ?? '',
-					);
 				case 'defragment':
 					return cluster.defragment(state, memberId === undefined ? [] : [memberId]);
 				case 'disarm':

@@ -27,5 +27,8 @@ export async function fixFinding(
 	if (key === undefined || repair === undefined) {
 		return undefined;
 	}
+	if (repair === 'renew') {
+		return (await import('./renew-certificates.ts')).renewInEditor(app, key, memberId);
+	}
 	return perform(app, key, repairOperation(repair, memberId, quotaBytes));
 }

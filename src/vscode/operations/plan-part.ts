@@ -46,8 +46,7 @@ export class PlanPart {
 	static async open(app: App, key: string, title: string): Promise<PlanPart> {
 		const before = parts.get(key);
 		if (before && before.#view.stage === 'running') {
-			await before.reveal();
-			throw new ExpectedError(t('"{0}" is still running. Wait until it ends, or cancel it.', before.#view.title));
+			await before.#refuse();
 		}
 		before?.close();
 		const part = new PlanPart(app, key, title);
@@ -55,6 +54,19 @@ export class PlanPart {
 		await part.reveal();
 		part.#cluster = await app.clusters.find(key);
 		return part;
+	}
+
+	/** Call it before a key is renamed or forgotten. Throws while a plan is running: nobody could answer or cancel it afterward. */
+	static async refuseWhileRunning(key: string): Promise<void> {
+		const part = parts.get(key);
+		if (part && part.#view.stage === 'running') {
+			await part.#refuse();
+		}
+	}
+
+	async #refuse(): Promise<never> {
+		await this.reveal();
+		throw new ExpectedError(t('"{0}" is still running. Wait until it ends, or cancel it.', this.#view.title));
 	}
 
 	get isOpen(): boolean {

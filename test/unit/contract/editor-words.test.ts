@@ -18,7 +18,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 		'backup/log-answer.ts': [''],
 		'backup/node/manifests.ts': ['Applying this YAML'],
 		'backup/node/serve-clusters.ts': [''],
-		'operations/certificates/obstacles.ts': [''],
 		'operations/run/known-clusters.ts': [''],
 		'operations/run/snapshots/rehearse.ts': [''],
 	},
@@ -33,7 +32,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 		'app/nodes/host-diagnoses.ts': ['SSH to', 'Run `quorum diagnose'],
 		'operations/maintenance/member-host-steps.ts': ['Stop this learner'],
 		'operations/maintenance/members.ts': ['Run `quorum member', 'A voter cannot'],
-		'operations/maintenance/renew-certificates.ts': ['The other certificates'],
 	},
 };
 
