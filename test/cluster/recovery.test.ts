@@ -17,6 +17,8 @@ interface Loss {
 	make(): Promise<unknown>;
 	/** A second fault after the recording, for which only the recovery is tested. */
 	worsen?(): Promise<unknown>;
+	/** The hosts that the user has to declare lost. */
+	readonly lost?: readonly string[];
 	/** The plans that recover from it. */
 	readonly plan: RegExp;
 }
@@ -51,6 +53,7 @@ const losses: readonly Loss[] = [
 		name: 'two of three members without data',
 		make: () =>
 			Promise.all((['cp1', 'cp2'] as const).map(node => cluster.on(node, `${remove}; rm -rf /var/lib/etcd/member`))),
+		lost: ['cp1', 'cp2'],
 		plan: /Start a new cluster from cp3/,
 	},
 	{
@@ -62,6 +65,8 @@ const losses: readonly Loss[] = [
 			await cluster.halt('cp2');
 		},
 		worsen: startEmptyCluster,
+		// The network of a halted node still refuses connections.
+		lost: ['cp2'],
 		plan: /Start a new cluster from cp3/,
 	},
 ];
@@ -71,7 +76,7 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 	this.timeout(720_000);
 	before(() => cluster.start());
 
-	for (const { scenario, name, make, worsen, plan } of losses) {
+	for (const { scenario, name, make, worsen, lost = [], plan } of losses) {
 		it(`keeps or lists every acknowledged write: ${name} (${scenario})`, async () => {
 			const id = await cluster.id();
 			await using client = new WritingClient(putKey);
@@ -84,7 +89,14 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 			);
 			await worsen?.().then(() => setTimeout(3000));
 			const onDisk = await cluster.on('cp3', `grep -haoE '${client.prefix}[0-9]+' /var/lib/etcd/member/wal/*.wal`);
-			const options = ['--yes', '--cluster', id, '--unlock', '--by-hand-done'];
+			const options = [
+				'--yes',
+				'--cluster',
+				id,
+				'--unlock',
+				'--by-hand-done',
+				...lost.flatMap(node => ['--lost', node]),
+			];
 			const { code, stdout, stderr } = await cluster.quorum(
 				{ XDG_STATE_HOME: makeTempDir('r') },
 				...['recover', 'run', '--hosts', cluster.hosts, ...cluster.certificates, ...options],

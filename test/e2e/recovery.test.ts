@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { quorum } from '../support/command-line.ts';
@@ -31,6 +31,7 @@ describe('A window with a cluster that has lost quorum @release', function () {
 			username: 'root',
 			ssh_config: cluster?.hosts.configFile,
 			backedup_manifest: '/etc/kubernetes/etcd.yaml',
+			lost: host !== 'cp-1',
 		}));
 		writeFileSync(join(workspace, 'hosts.json'), JSON.stringify(hosts, undefined, 2));
 		writeFileSync(join(workspace, 'guests.json'), JSON.stringify(hosts.map(host => ({ ...host, username: 'guest' }))));
@@ -146,6 +147,8 @@ describe('A window with a cluster that has lost quorum @release', function () {
 
 	it('offers a restore only after the user has declared an unreadable host lost', async () => {
 		assert.ok(cluster);
+		const file = join(dir, 'recovery', 'hosts.json');
+		writeFileSync(file, readFileSync(file, 'utf8').replaceAll('"lost": true', '"lost": false'));
 		await Promise.all([cluster.crash('cp-1'), cluster.crash('cp-2'), cluster.host('cp-3').kill()]);
 		await window.runCommand('Quorum: Recover from Quorum Loss…');
 		await choose('hosts.json');

@@ -74,7 +74,7 @@ describe('The printed recovery of K3s @release', function () {
 		]);
 		await on('s3', `until curl -s http://127.0.0.1:2381/metrics | grep -q 'has_leader 0'; do sleep 1; done`);
 		const before = await settings();
-		await follow(await plan('recover', 'run'));
+		await follow(await plan('recover', 'run', '--lost=s1', '--lost=s2'));
 		await assertCluster('kept');
 		assert.ok((await on('s1', 'etcdctl member list')).includes(`https://${address}:2380`));
 		assert.deepEqual(await settings(), before);
@@ -99,6 +99,7 @@ describe('The printed recovery of K3s @release', function () {
 		await follow(await plan('snapshot', 'restore', `${file}.zip`));
 		await assertCluster('saved');
 		await on('s2', `test -s ${saved}`);
+		await on('s1', `grep -q later ${server}/db/snapshots/before-restore-s1-*`);
 	});
 
 	it('does not call a reset complete that K3s gives up with exit code 0, although an earlier one has succeeded', async () => {

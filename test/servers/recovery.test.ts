@@ -315,7 +315,7 @@ describe('Recovery', function () {
 			writeFileSync(hostsFile, JSON.stringify(entries));
 			// ssh shares connections only if the path of its socket is short.
 			const env = { XDG_STATE_HOME: makeTempDir('s') };
-			const common = ['--hosts', hostsFile, '--ssh-config', hosts.configFile];
+			const common = ['--hosts', hostsFile, '--ssh-config', hosts.configFile, '--lost', 'cp-2', '--lost', 'cp-3'];
 			// Packed as by K3s, so that each process that resumes the plan has to unpack it again.
 			writeFileSync(`${snapshot}.zip`, zipOf({ 'etcd-snapshot-cp-1': readFileSync(snapshot) }));
 			const chosen = isRestore ? ['--way', way, '--snapshot', `${snapshot}.zip`] : [];
@@ -414,12 +414,14 @@ async function clusterIdOf(cluster: StaticPodCluster): Promise<string> {
 	return BigInt(/"cluster_id":(\d+)/.exec(list)?.[1] ?? 0).toString(16);
 }
 
+/** A host that is declared lost is still used if it can be read. */
 function hostsOf({ hosts, members }: StaticPodCluster): HostsFile {
 	return {
 		hosts: members.map(({ host }) => ({
 			name: host,
 			ssh: { name: host, destination: host, configFile: hosts.configFile, sudo: false },
 			manifestBackup: '/etc/kubernetes/etcd.yaml',
+			isLost: host !== 'cp-1',
 		})),
 		secrets: {},
 	};

@@ -70,7 +70,7 @@ describe('The files of a running member', () => {
 			flags: { 'listen-client-urls': cluster.member(0).clientUrl },
 			process: { pid: 1, argv: [] },
 		};
-		const copy = join(cluster.dir, 'copy');
+		const copy = join(cluster.dir, 'assessed');
 		const { disk, hasLeader } = await assessMember(localShell('a', signal), look, copy, { signal, progress });
 		assert.equal(hasLeader, true);
 		return disk;
@@ -105,6 +105,8 @@ describe('The files of a running member', () => {
 		await untilCommitted();
 		cpSync(dataDir, copy, { recursive: true });
 		copyFileSync(old, join(copy, 'member/snap/db'));
-		assert.deepEqual(judge(await read(copy)), { isBehind: true, verdict: 'failed', obstacles: ['log-incomplete'] });
+		const outdated = { isBehind: true, verdict: 'failed', obstacles: ['log-incomplete'] };
+		assert.deepEqual(judge(await read(copy)), outdated);
+		assert.deepEqual(judge(await assess(copy)), outdated);
 	});
 });

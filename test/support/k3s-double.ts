@@ -240,6 +240,14 @@ async function reset(): Promise<void> {
 	);
 }
 
+function saveSnapshot(): void {
+	const name = `${args.find(arg => arg.startsWith('--name='))?.slice(7) ?? 'on-demand'}-${node}-${Date.now()}`;
+	mkdirSync(`${root}/db/snapshots`, { recursive: true });
+	if (etcdctl('127.0.0.1', 'snapshot', 'save', `${root}/db/snapshots/${name}`) === undefined)
+		fatal('The snapshot failed.');
+	log('info', `Snapshot ${name} saved.`);
+}
+
 /** K3s removes the member of a Node that is deleted. */
 function deleteNode(): void {
 	const members = listMembers('127.0.0.1') ?? fatal('The cluster does not respond.');
@@ -253,6 +261,8 @@ if (command === 'server') {
 	await (setting('cluster-reset') === 'true' ? reset() : serve());
 } else if (command === 'after-start') {
 	await afterStart();
+} else if (command === 'etcd-snapshot' && args[0] === 'save') {
+	saveSnapshot();
 } else if (command === 'kubectl' && args.join(' ').startsWith('delete node ')) {
 	deleteNode();
 } else {

@@ -90,6 +90,8 @@ interface ClusterOptions {
 	readonly hasWalDir?: boolean;
 	/** Whether systemd starts etcd with its settings in a configuration file. */
 	readonly hasConfigFile?: boolean;
+	/** More flags in the manifests. */
+	readonly flags?: readonly string[];
 }
 
 export async function startStaticPodCluster({
@@ -100,6 +102,7 @@ export async function startStaticPodCluster({
 	hasTools = false,
 	hasWalDir = false,
 	hasConfigFile = false,
+	flags = [],
 }: ClusterOptions = {}): Promise<StaticPodCluster> {
 	const binaries = await etcdBinaries(version);
 	const image = `registry.k8s.io/etcd:${binaries.version}-0`;
@@ -128,7 +131,7 @@ export async function startStaticPodCluster({
 					files,
 				);
 			} else {
-				member.manifest = manifestOf(member, image, initial);
+				member.manifest = manifestOf(member, image, initial, flags);
 				await hosts.run(member.host, manifestScript, member.manifest);
 			}
 		}
@@ -180,7 +183,12 @@ ETCD_ELECTION_TIMEOUT=500
 `;
 }
 
-function manifestOf({ host, clientUrl, peerUrl }: PodMember, image: string, initial: string): string {
+function manifestOf(
+	{ host, clientUrl, peerUrl }: PodMember,
+	image: string,
+	initial: string,
+	flags: readonly string[],
+): string {
 	return `# etcd of ${host}
 apiVersion: v1
 kind: Pod
@@ -205,7 +213,7 @@ spec:
     - --initial-cluster=${initial} # as it was first started
     - --initial-cluster-state=new
     - --heartbeat-interval=50
-    - --election-timeout=500
+    - --election-timeout=500${flags.map(flag => `\n    - ${flag}`).join('')}
     volumeMounts:
     - name: etcd-data
       mountPath: /var/lib/etcd

@@ -39,7 +39,7 @@ export function judgedText({ rows, disks, logs, report }: JudgedFiles, details =
 }
 
 /** The ranking for a recovery, best first, with obstacles. */
-function comparisonText({ ranked, best }: DiskComparison): string {
+function comparisonText({ ranked, best, sides }: DiskComparison): string {
 	const lines = ranked.map(each =>
 		[
 			`  ${diskLabel(each)}`,
@@ -50,9 +50,10 @@ function comparisonText({ ranked, best }: DiskComparison): string {
 			...[...each.obstacles, ...(each.onlyAlone ?? [])].map(({ message }) => message),
 		].join('  '),
 	);
-	const head = best
-		? t('Most complete data: {0}.', diskLabel(best))
+	const withoutBest = sides
+		? t('These copies differ, and no majority decides: {0}.', sides.join(', '))
 		: t('None of these contains a complete member to start a cluster from.');
+	const head = best ? t('Most complete data: {0}.', diskLabel(best)) : withoutBest;
 	return `${[head, ...lines].join('\n')}\n`;
 }
 

@@ -75,7 +75,8 @@ class IncompleteCopy extends ExpectedError {}
 /** Reports the size first and sends that many bytes, because a running etcd extends its files. */
 const sendScript = 'n=$(stat -L -c %s "$1") && echo "$n" >&2 && head -c "$n" "$1"';
 
-async function copyFile(shell: HostShell, source: string, target: string): Promise<string> {
+/** Returns the SHA-256 of the copy. */
+export async function copyFile(shell: HostShell, source: string, target: string): Promise<string> {
 	const hash = createHash('sha256');
 	let bytes = 0;
 	async function* counting(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {

@@ -35,6 +35,9 @@ export type SshProcess = ReturnType<typeof startProgram> & { stdin: Writable; st
 /** The host did not respond. After any other error of `runOnHost`, it may be running. */
 export class UnreachableError extends ExpectedError {}
 
+/** The SSH port refused the connection. A host that is off cannot do that. */
+export class RefusedError extends UnreachableError {}
+
 /** Exit code of `ssh` itself. */
 const sshFailed = 255;
 /** Limit for output that is read as text. */
@@ -194,6 +197,9 @@ function sshFailure({ name, destination }: SshHost, stderr: string): ExpectedErr
 		return new ExpectedError(t('{0}: SSH access denied: {1}', name, last));
 	}
 	const message = t('{0} is not reachable: {1}', name, last || t('ssh exited without an error message.'));
+	if (/Connection refused/.test(stderr)) {
+		return new RefusedError(message);
+	}
 	return /Too many authentication failures|Unable to negotiate|bad configuration|Can't open user config/i.test(stderr)
 		? new ExpectedError(message)
 		: new UnreachableError(message);

@@ -1,5 +1,6 @@
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { RankedDisk } from '../../storage/analysis/disk-comparison.ts';
+import type { LoggedDisk } from '../../storage/analysis/start-obstacles.ts';
 import type { Certificate, Member } from '../../model/facts.ts';
 import type { HostState } from '../../model/host.ts';
 import { isRancherSettingOn } from '../../model/rancher.ts';
@@ -17,6 +18,8 @@ export type RecoveryHost = {
 	readonly memberName?: string;
 	/** The user has given up its data. It is still used if it can be read. */
 	readonly isLost?: boolean;
+	/** The user has named its data as the source of a recovery. */
+	readonly isSource?: boolean;
 } & (({ readonly ssh: SshHost } & EtcdHints) | { readonly folder: string } | { readonly isLost: true });
 
 /** Facts about one host, or the reason why there are none. */
@@ -25,6 +28,8 @@ export type Assessment = { readonly host: RecoveryHost } & (
 			readonly unreachable: string;
 			/** The host is there, but the login or a command failed. */
 			readonly responds?: boolean;
+			/** Its SSH port refused the connection, so the host or a firewall in front of it is there. */
+			readonly refuses?: boolean;
 			/** What its member answered this machine. */
 			readonly answers?: readonly MemberAnswer[];
 	  }
@@ -41,13 +46,27 @@ export type Assessment = { readonly host: RecoveryHost } & (
 			/** `dataStateOf` says what it means if there is none. */
 			readonly disk?: MemberDisk | undefined;
 			/** Count and first keys of writes to a new cluster that the member started without its data. */
-			readonly writes?: { readonly count: number; readonly kept: readonly string[] };
+			readonly writes?: KeyList;
+			/** Its keys that the source of the recovery lacks, or has with another value, if their data is in conflict. */
+			readonly ownKeys?: KeyList;
+			/** The peer URLs of members whose host was not read, if they accept connections. */
+			readonly openPeers?: readonly string[];
 			/** Why its files could not be read. */
 			readonly unread?: string | undefined;
 			/** Of a server of K3s or RKE2. */
 			readonly tokens?: readonly ServerToken[];
+			readonly sqliteCopy?: SqliteCopy;
 	  }
 );
+
+/** The `state.db` of a server on this machine, or why it could not be copied. */
+export type SqliteCopy = { readonly path: string } | { readonly problem: string };
+
+/** The number of keys, and the first ones. */
+export interface KeyList {
+	readonly count: number;
+	readonly kept: readonly string[];
+}
 
 /** A token on a server. Its hash is in no output, because it could reveal a short password. */
 export interface ServerToken {
@@ -84,6 +103,18 @@ export function isAssessed(assessment: Assessment): assessment is Assessed {
 
 export function answersOf(assessments: readonly Assessment[]): MemberAnswer[] {
 	return assessments.flatMap(({ answers = [] }) => answers);
+}
+
+/** The files of a host for a comparison. A learner, or an etcd that could not be asked, may follow a leader. */
+export function copyOf({ look, hasLeader }: Assessed, disk: MemberDisk): LoggedDisk {
+	const isKnown = typeof hasLeader === 'boolean' || (look !== undefined && !look.process);
+	return { ...disk, loggedFault: look?.loggedFault, hasLeader: isKnown ? hasLeader === true : undefined };
+}
+
+/** The IDs of the members for which a database has a CORRUPT alarm. */
+export function corruptAlarmsOf(assessments: readonly Assessment[]): string[] {
+	const alarms = assessments.filter(isAssessed).flatMap(({ disk }) => disk?.database?.alarms ?? []);
+	return [...new Set(alarms.filter(({ alarm }) => alarm === 'CORRUPT').map(({ memberId }) => memberId))];
 }
 
 /** Whether clients may be able to write: a voter has a leader, or an etcd runs that could not be asked. */
@@ -136,7 +167,7 @@ export function dataStateOf(assessment: Assessment): DataState {
 }
 
 /** An agent of K3s or RKE2, or a server whose settings or files show another datastore. */
-function hasNoMember({ rancher, datastore, etcdData }: HostState): boolean {
+export function hasNoMember({ rancher, datastore, etcdData }: HostState): boolean {
 	const isOther = datastore === 'sqlite' || isRancherSettingOn(rancher, 'disable-etcd');
 	return !etcdData && (rancher?.role === 'agent' || isOther);
 }

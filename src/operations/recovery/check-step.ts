@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { folderOf } from '../../host/paths.ts';
 import type { Condition, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
-import { canMove, hasRoomFor } from './data-scripts.ts';
+import { canMove, hasRoomFor, staysOnDisk } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
 import { canStartPods, stoppedManifests } from './kubelet-scripts.ts';
 import { allOf, commandMs, condition, onHost } from './step-parts.ts';
@@ -62,6 +62,19 @@ export function isMovable(host: ActHost): Condition {
 		t('The data of {0} can be moved aside.', host.name),
 		t(
 			'The data of {0} cannot be moved aside. Mount its disk one level higher, with the files in a folder of the same name, instead of at:',
+			host.name,
+		),
+	);
+}
+
+/** For a host that gets new files. */
+export function keepsDisk(host: ActHost): Condition {
+	return condition(
+		host,
+		staysOnDisk(host),
+		t('The new files of {0} will be on the same disk as the old ones.', host.name),
+		t(
+			'A link on {0} leads to another disk, which the new files would not use. Set data-dir or wal-dir of etcd to the folder on that disk instead, and create a new plan. The link is:',
 			host.name,
 		),
 	);

@@ -89,16 +89,23 @@ export function apiServerStep(host: ActHost): Step {
 	};
 }
 
-/** For Kubernetes data on hosts without a static pod of the API server, as with external etcd. */
-export function stopApiServersByHandStep(): Step {
+/** For API servers that are no static pods on these hosts, as with external etcd. `addresses` are those that are known. */
+export function stopApiServersByHandStep(addresses: readonly string[]): Step {
 	return {
 		id: 'stop-api-servers-by-hand',
 		title: t('Stop all API servers'),
 		action: {
 			kind: 'manual',
 			instructions: [
-				t('The snapshot contains Kubernetes objects, but no API server was found on these hosts.'),
-				t('Stop kube-apiserver, kube-controller-manager and kube-scheduler on each control plane node.'),
+				addresses.length > 0
+					? t(
+							'The plan cannot stop the API servers at {0}. Their caches can be newer than the data.',
+							addresses.join(', '),
+						)
+					: t('The data contains Kubernetes objects, but no API server was found on these hosts.'),
+				t(
+					'Stop kube-apiserver, kube-controller-manager and kube-scheduler on each control plane node that this plan does not stop.',
+				),
 				t('Start them again when this plan is completed.'),
 			],
 		},

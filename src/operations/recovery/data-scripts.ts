@@ -147,6 +147,18 @@ done`,
 	);
 }
 
+/** Prints a link to another disk. etcd would create its new files in the place of the link. */
+export function staysOnDisk({ dataDir, wal }: MemberPaths): HostScript {
+	return sh(
+		`
+for each in "$@"; do
+	[ ! -L "$each" ] || [ "$(stat -L -c %d "$each")" = "$(stat -L -c %d "\${each%/*}/")" ] || { echo "$each"; exit 1; }
+done`,
+		`${dataDir}/member`,
+		wal?.dir ?? `${dataDir}/member/wal`,
+	);
+}
+
 export function isCleared(folder: string): HostScript {
 	return sh('[ -e "$1/cleared" ]', folder);
 }

@@ -3,6 +3,7 @@ import {
 	compareDisks,
 	isOfOtherCluster,
 	type DiskComparison,
+	type Obstacle,
 	type RankedDisk,
 } from '../../storage/analysis/disk-comparison.ts';
 import type { MemberDisk, UncommittedEntry } from '../../model/disk-facts.ts';
@@ -12,6 +13,8 @@ import type { Member } from '../../model/facts.ts';
 import { withoutRecoveryPlans } from '../../procedures/vendor.ts';
 import {
 	answersOf,
+	copyOf,
+	corruptAlarmsOf,
 	isAssessed,
 	type Assessed,
 	type Assessment,
@@ -19,14 +22,16 @@ import {
 	type MemberAnswer,
 } from './assessment.ts';
 import {
+	listOwnKeys,
 	lossesOfForce,
 	lossesOfNewClusters,
 	lossesOfOtherClusters,
 	otherDatabaseLosses,
 	unreadLosses,
 } from './losses.ts';
+import { findDispute, findDoubts, type SourceChoice } from './source-choice.ts';
 import { isHostOf, membersOf } from './stored-members.ts';
-import { unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
+import { emptyMajorityOf, unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
 import { wrongHostsOf } from './wrong-hosts.ts';
 import { quorumOf } from '../../model/members.ts';
 
@@ -34,16 +39,18 @@ export type Method = 'stop-new-cluster' | 'start' | 'force-new-cluster' | 'resto
 
 /** A recovery option and its consequences. */
 export interface Way {
-	/** Besides the methods, reasons not to recover: the cluster has quorum, only connections between members fail, hosts must be read first, or the hosts file is wrong. */
-	readonly kind: 'none-needed' | 'replace' | 'connect' | 'read-hosts' | 'wrong-hosts' | Method;
+	/** Besides the methods, reasons not to recover: the cluster has quorum, only connections between members fail, hosts must be read first, the hosts file is wrong, or the user has to name the source. */
+	readonly kind: 'none-needed' | 'replace' | 'connect' | 'read-hosts' | 'wrong-hosts' | 'choose-source' | Method;
 	readonly from?: string;
+	/** The user has chosen among copies that are in conflict, although one of them has a leader. */
+	readonly stopsLeader?: boolean;
 	readonly reasons: readonly string[];
 	/** What data could be lost, the most important first and single entries last; empty if none. */
 	readonly losses: readonly string[];
 }
 
 export function isRecovery(way: Way): way is Way & { readonly kind: Method } {
-	return !['none-needed', 'replace', 'connect', 'read-hosts', 'wrong-hosts'].includes(way.kind);
+	return !['none-needed', 'replace', 'connect', 'read-hosts', 'wrong-hosts', 'choose-source'].includes(way.kind);
 }
 
 export interface Decision {
@@ -58,6 +65,8 @@ export interface Decision {
 	readonly unread: readonly Unread[];
 	/** Why `ways` lacks methods because of them, and what to do. */
 	readonly withheld?: string | undefined;
+	/** Set if `force-new-cluster` waits for the user to name its source. */
+	readonly choice?: SourceChoice | undefined;
 	/** Entries that `--force-new-cluster` would discard, by index; some may have been acknowledged. */
 	readonly discarded: readonly UncommittedEntry[];
 }
@@ -67,9 +76,10 @@ type WithDisk = Assessed & { readonly disk: MemberDisk };
 /** Determines the recovery options. Does no I/O and does not choose one. */
 export function decide(assessments: readonly Assessment[]): Decision {
 	const withDisk = assessments.filter(isAssessed).filter((each): each is WithDisk => each.disk !== undefined);
-	const comparison = compareDisks(withDisk.map(({ disk, look }) => ({ ...disk, loggedFault: look?.loggedFault })));
-	const hostOf = (rank: RankedDisk) => withDisk.find(({ disk }) => disk.document === rank.document)?.host.name ?? '';
-	const ranking = comparison.ranked.map(rank => ({ host: hostOf(rank), rank }));
+	const unnamed = rankHosts(withDisk, undefined);
+	const dispute = findDispute(assessments.filter(isAssessed), unnamed.ranking, unnamed.comparison);
+	const source = assessments.find(({ host }) => host.isSource)?.host.name;
+	const { ranking, comparison } = source === undefined ? unnamed : rankHosts(withDisk, source);
 	const sound = ranking.find(each => isUsable(each, comparison));
 	const own = ranking.filter(({ rank }) => !isOfOtherCluster(rank)).map(({ host }) => host);
 	const discarded = discardedBy(
@@ -77,9 +87,14 @@ export function decide(assessments: readonly Assessment[]): Decision {
 		withDisk.filter(({ host }) => own.includes(host.name)),
 	);
 	const members = membersOf(assessments, comparison.members);
-	const unknown = unreadOf(assessments, members);
+	const unknown = [...unreadOf(assessments, members), ...emptyMajorityOf(assessments, comparison.members)];
 	const unread = unknown.filter(({ isLost }) => !isLost);
-	const all = waysOf(assessments, { ranking, comparison, discarded, members, unknown });
+	const choice =
+		source === undefined
+			? (dispute ?? doubtChoice(sound, withDisk))
+			: refusedSource(source, sound, ranking, dispute?.hosts ?? unnamed.ranking.slice(0, 1).map(({ host }) => host));
+	const isDisputed = dispute !== undefined;
+	const all = waysOf(assessments, { ranking, comparison, discarded, members, unknown, choice, isDisputed, source });
 	const offered = all.filter(way => !isWithheld(way, all, unread));
 	// Talos has no SSH.
 	const elsewhere = assessments.some(each => isAssessed(each) || each.responds) ? [] : [withoutRecoveryPlans()];
@@ -93,8 +108,43 @@ export function decide(assessments: readonly Assessment[]): Decision {
 		unlisted: unlistedOf(assessments, members),
 		unread,
 		withheld,
+		choice: all.some(way => way.kind === 'choose-source' || way.kind === 'start' || way.kind === 'connect')
+			? choice
+			: undefined,
 		discarded,
 	};
+}
+
+function rankHosts(hosts: readonly WithDisk[], source: string | undefined): Pick<Decision, 'ranking' | 'comparison'> {
+	const comparison = compareDisks(
+		hosts.map(each => copyOf(each, each.disk)),
+		hosts.find(({ host }) => host.name === source)?.disk.document,
+	);
+	const hostOf = (rank: RankedDisk): string =>
+		hosts.find(({ disk }) => disk.document === rank.document)?.host.name ?? '';
+	return { comparison, ranking: comparison.ranked.map(rank => ({ host: hostOf(rank), rank })) };
+}
+
+/** A copy with an error of a check that guards plans is used only if the user names it. */
+function doubtChoice(best: HostRank | undefined, hosts: readonly WithDisk[]): SourceChoice | undefined {
+	const disks = hosts.map(({ disk }) => disk);
+	const source = disks.find(({ document }) => document === best?.rank.document);
+	const reasons = source ? findDoubts(source, disks) : [];
+	return best && reasons.length > 0 ? { hosts: [best.host], reasons } : undefined;
+}
+
+/** Undefined if the host that the user has named can be used. */
+function refusedSource(
+	source: string,
+	best: HostRank | undefined,
+	ranking: readonly HostRank[],
+	offered: readonly string[],
+): SourceChoice | undefined {
+	const obstacles = ranking.find(({ host }) => host === source)?.rank.obstacles ?? [];
+	const reason = obstacles.map(({ message }) => message).join(' ') || t('No readable database found.');
+	return best?.host === source
+		? undefined
+		: { hosts: offered.filter(host => host !== source), reasons: [t('{0} is not used: {1}', source, reason)] };
 }
 
 /**
@@ -132,47 +182,92 @@ function newClustersOf(seen: readonly Assessed[], ranking: readonly HostRank[]):
 interface RankedDisks extends Pick<Decision, 'ranking' | 'comparison' | 'discarded'> {
 	readonly members: readonly Member[];
 	readonly unknown: readonly Unread[];
+	readonly choice: SourceChoice | undefined;
+	/** Whether the copies are in conflict without a majority, also if the user has named the `source` since. */
+	readonly isDisputed: boolean;
+	readonly source: string | undefined;
 }
 
-function waysOf(
-	assessments: readonly Assessment[],
-	{ ranking, comparison, discarded, members, unknown }: RankedDisks,
-): Way[] {
+function waysOf(assessments: readonly Assessment[], disks: RankedDisks): Way[] {
+	const { ranking, choice, isDisputed, source } = disks;
 	const wrong = wrongHostsOf(assessments);
 	if (wrong.length > 0) {
 		return [{ kind: 'wrong-hosts', reasons: wrong, losses: [] }];
 	}
 	const seen = assessments.filter(isAssessed);
-	const newClusters = newClustersOf(seen, ranking);
-	const writing = newClusters.filter(isRunning);
+	const writing = newClustersOf(seen, ranking).filter(isRunning);
 	if (writing.length > 0) {
 		// New writes to this cluster would be lost without being listed.
 		return [stopOf(writing, ranking)];
 	}
-	const lostWrites = lossesOfNewClusters(newClusters);
-	const voters = members.filter(({ isLearner }) => !isLearner).length;
-	// A learner keeps its last leader without a quorum, so it counts only if no voter contradicts it.
+	const verdict = findQuorum(assessments, disks);
+	if (verdict) {
+		return [verdict];
+	}
+	const stopsLeader = ledHostsOf(seen).length > 0 || answersOf(assessments).some(({ hasLeader }) => hasLeader);
+	const restore = stopsLeader ? [] : [restoreWay(assessments, disks)];
+	if (choice && (isDisputed || source !== undefined)) {
+		return [choiceWay(choice), ...restore];
+	}
+	return [...methodsOf(assessments, disks, stopsLeader), ...restore];
+}
+
+function choiceWay({ reasons }: SourceChoice): Way {
+	return { kind: 'choose-source', reasons, losses: [] };
+}
+
+/** A learner keeps its last leader without a quorum, so it counts only if no voter contradicts it. */
+function ledHostsOf(seen: readonly Assessed[]): string[] {
 	const isDenied = seen.some(({ hasLeader }) => hasLeader === false);
-	const led = seen
-		.filter(({ hasLeader }) => (hasLeader === 'learner' ? !isDenied : hasLeader))
-		.map(({ host }) => host.name);
+	return seen.filter(({ hasLeader }) => (hasLeader === 'learner' ? !isDenied : hasLeader)).map(({ host }) => host.name);
+}
+
+/** The verdict for a cluster that has quorum. A leader whose data is disputed does not prove that. */
+function findQuorum(
+	assessments: readonly Assessment[],
+	{ ranking, members, isDisputed }: RankedDisks,
+): Way | undefined {
+	const seen = assessments.filter(isAssessed);
+	const lostWrites = lossesOfNewClusters(newClustersOf(seen, ranking));
+	const led = ledHostsOf(seen);
 	if (led.length > 0) {
 		const reason = t('etcd on {0} has a leader, so a majority of the voters is connected.', led.join(', '));
-		return [{ kind: led.length >= voters ? 'none-needed' : 'replace', reasons: [reason], losses: lostWrites }];
+		const outvoted = ranking.flatMap(({ host, rank }) =>
+			rank.obstacles.filter(isOverruling).map(({ message }) => t('{0}: {1}', host, message)),
+		);
+		const isComplete = led.length >= members.filter(({ isLearner }) => !isLearner).length && outvoted.length === 0;
+		const losses = [...lostWrites, ...listOwnKeys(seen)];
+		return isDisputed
+			? undefined
+			: { kind: isComplete ? 'none-needed' : 'replace', reasons: [reason, ...outvoted], losses };
 	}
-	const answers = answersOf(assessments);
-	const answer = answers.find(({ hasLeader }) => hasLeader);
-	if (answer) {
-		return [ledElsewhere(answer, seen, lostWrites)];
-	}
-	const unreached = unreadLosses(unknown);
-	const otherWrites = [...lostWrites, ...lossesOfOtherClusters(ranking)];
-	const restore = restoreWay(assessments, { ranking, comparison });
+	const read = members.filter(member => seen.some(each => each.disk && isHostOf(each, member)));
+	const answer = answersOf(assessments).find(
+		({ hasLeader, url }) => hasLeader && !(isDisputed && read.some(({ clientUrls }) => clientUrls.includes(url))),
+	);
+	return answer && ledElsewhere(answer, seen, lostWrites);
+}
+
+/** The ways that keep the data on the hosts, best first. */
+function methodsOf(
+	assessments: readonly Assessment[],
+	{ ranking, comparison, discarded, members, unknown, choice, isDisputed, source }: RankedDisks,
+	stopsLeader: boolean,
+): Way[] {
 	const sound = ranking.filter(each => isUsable(each, comparison));
 	const [best] = sound;
 	if (!best) {
-		return [restore];
+		return [];
 	}
+	const seen = assessments.filter(isAssessed);
+	const answers = answersOf(assessments);
+	const unreached = unreadLosses(unknown);
+	const otherWrites = [
+		...lossesOfNewClusters(newClustersOf(seen, ranking)),
+		...lossesOfOtherClusters(ranking),
+		...listOwnKeys(seen),
+	];
+	const voters = members.filter(({ isLearner }) => !isLearner).length;
 	const needed = quorumOf(voters);
 	const startable = sound.filter(({ host, rank }) => canStart(rank) && !isFolder(seen, host));
 	const running = new Set([
@@ -185,6 +280,7 @@ function waysOf(
 	const force: Way = {
 		kind: 'force-new-cluster',
 		from: best.host,
+		...(stopsLeader && { stopsLeader }),
 		reasons: [
 			t(
 				'{0} of {1} voters have usable files, {2} are required.',
@@ -192,7 +288,9 @@ function waysOf(
 				voters,
 				needed,
 			),
-			t('{0} has the latest data: committed up to entry {1}.', best.host, best.rank.committed ?? 0),
+			source === undefined
+				? t('{0} has the latest data: committed up to entry {1}.', best.host, best.rank.committed ?? 0)
+				: t('You have named {0} as the source. It has committed up to entry {1}.', best.host, best.rank.committed ?? 0),
 		],
 		losses: [
 			...(comparison.hasMajority ? unreached : []),
@@ -229,8 +327,40 @@ function waysOf(
 		],
 		losses: [],
 	};
-	const whole = running.size >= needed ? [connect] : idsOf(startable).size >= needed ? [start] : [];
-	return [...whole, force, restore];
+	if (source !== undefined) {
+		return [...(running.size >= needed && !isDisputed ? [connect] : []), force];
+	}
+	const canStartAll = idsOf(startable).size >= needed && isSafeToStart(startable, needed, ranking, seen);
+	const whole = running.size >= needed ? [connect] : canStartAll ? [start] : [];
+	if (choice) {
+		return whole.length > 0 ? whole : [choiceWay(choice)];
+	}
+	return [...whole, force];
+}
+
+/**
+ * A running member with other data could become the leader, and so could one of a majority with old data, as after a rollback of
+ * their disks. A CORRUPT alarm would block all requests.
+ */
+function isSafeToStart(
+	startable: readonly HostRank[],
+	needed: number,
+	ranking: readonly HostRank[],
+	seen: readonly Assessed[],
+): boolean {
+	const running = seen.filter(isRunning).map(({ host }) => host.name);
+	const outdated = startable.filter(
+		({ rank: { committed = 0, behind, lastIndex = 0 } }) => behind > 0 && lastIndex < committed + behind,
+	);
+	return (
+		idsOf(outdated).size < needed &&
+		corruptAlarmsOf(seen).length === 0 &&
+		!ranking.some(({ host, rank }) => running.includes(host) && rank.obstacles.some(isOverruling))
+	);
+}
+
+function isOverruling({ kind }: Obstacle): boolean {
+	return kind === 'other-data' || kind === 'other-history';
 }
 
 /** Two entries of the hosts file can be the same member. */

@@ -4,6 +4,8 @@ import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { Condition, Premise, SshCondition, Step } from '../plan.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { hostPathOf } from '../../base/host-paths.ts';
+import { isHttp } from '../../base/hosts.ts';
+import { noOpenPeerScript } from '../../host/peer-ports.ts';
 import { etcdctl, promoteByUrl } from '../etcdctl.ts';
 import type { ActHost } from './act-host.ts';
 import { kubeletRestart } from './control-plane-steps.ts';
@@ -137,11 +139,12 @@ export interface LeftOut {
 	/** Undefined if its host is not reachable. */
 	readonly reason: string | undefined;
 	readonly clientUrls: readonly string[];
+	readonly peerUrls?: readonly string[];
 }
 
 /** Prevents that hosts that cannot be automated rejoin with old data. One step for all, so that the plan stops once. */
-export function fenceByHandSteps(left: readonly LeftOut[]): Step[] {
-	const clientUrls = left.flatMap(each => each.clientUrls);
+export function fenceByHandSteps(left: readonly LeftOut[], from?: ActHost): Step[] {
+	const [silent, ...more] = silenceOf(left, from);
 	const step: Step = {
 		id: `fence-by-hand-${left.map(({ name }) => name).join('+')}`,
 		title: t('Make sure that etcd cannot start on {0}', namesOf(left)),
@@ -158,7 +161,7 @@ export function fenceByHandSteps(left: readonly LeftOut[]): Step[] {
 			],
 		},
 		command: '',
-		...(clientUrls.length > 0 && { postcheck: etcdCondition(clientUrls, { name: 'silent' }) }),
+		...(silent && { postcheck: more.length > 0 ? allOf(silent, ...more) : silent }),
 		undo: t(
 			'If you have stopped etcd or an API server on {0}, start it again. Do not start an etcd without data.',
 			namesOf(left),
@@ -170,13 +173,27 @@ export function fenceByHandSteps(left: readonly LeftOut[]): Step[] {
 }
 
 /** The members that a plan cannot stop have not formed the old cluster again, and stay down once the user has stopped them. */
-export function stillLeftOut(left: readonly LeftOut[], allowsLeader: boolean): Premise[] {
+export function stillLeftOut(left: readonly LeftOut[], allowsLeader: boolean, from: ActHost): Premise[] {
 	const clientUrls = left.flatMap(each => each.clientUrls);
-	const premises: Premise[] = [
-		...(allowsLeader ? [] : [{ condition: etcdCondition(clientUrls, { name: 'no-leader' }) }]),
-		{ condition: etcdCondition(clientUrls, { name: 'silent' }), early: 'never' },
+	return [
+		...(allowsLeader || clientUrls.length === 0
+			? []
+			: [{ condition: etcdCondition(clientUrls, { name: 'no-leader' }) }]),
+		...silenceOf(left, from).map((silent): Premise => ({ condition: silent, early: 'never' })),
 	];
-	return clientUrls.length > 0 ? premises : [];
+}
+
+/** A firewall can hide the client port of a running member, and its peer port from all but the other members. */
+function silenceOf(left: readonly LeftOut[], from: ActHost | undefined): Condition[] {
+	const peerUrls = left.flatMap(each => each.peerUrls ?? []).filter(isHttp);
+	const urls = [...left.flatMap(each => each.clientUrls), ...peerUrls];
+	const conditions: Condition[] = urls.length > 0 ? [etcdCondition(urls, { name: 'silent' })] : [];
+	if (from && peerUrls.length > 0) {
+		const holds = t('No other member responds to {0}.', from.name);
+		const fails = t('etcd still responds to {0} at this peer URL. Stop it:', from.name);
+		conditions.push(condition(from, sh(noOpenPeerScript, ...peerUrls), holds, fails));
+	}
+	return conditions;
 }
 
 export function unlistedReason(name: string): string {
@@ -201,7 +218,7 @@ export function forceSteps(host: ActHost, reliesOn: readonly Premise[], others: 
 		t('{0} has its database.', host.name),
 		t('The database or the WAL of {0} is gone.', host.name),
 	);
-	const serves = etcdCondition([host.clientUrl], { name: 'healthy', despite: ['NOSPACE'] });
+	const serves = etcdCondition([host.clientUrl], { name: 'healthy', despite: ['NOSPACE', 'CORRUPT'] });
 	return [
 		{
 			id: `force-${host.name}`,
@@ -233,6 +250,23 @@ export function forceSteps(host: ActHost, reliesOn: readonly Premise[], others: 
 			timeoutMs: startMs,
 		},
 	];
+}
+
+/** A CORRUPT alarm is stored with the data and blocks all requests. A single member differs from no other one. */
+export function disarmCorruptSteps(host: ActHost, memberIds: readonly string[]): Step[] {
+	return memberIds.map(memberId => {
+		const isGone = etcdCondition([host.clientUrl], { name: 'no-alarm', alarm: 'CORRUPT', memberId });
+		return {
+			id: `disarm-${memberId}-CORRUPT`,
+			title: t('Disarm the {0} alarm of {1}', 'CORRUPT', memberId),
+			action: { kind: 'etcd', endpoint: host.clientUrl, call: { name: 'disarm', memberId, alarm: 'CORRUPT' } },
+			command: etcdctlOn(host, [host.clientUrl], 'alarm', 'disarm'),
+			doneWhen: isGone,
+			postcheck: isGone,
+			canRepeat: true,
+			timeoutMs: commandMs,
+		};
+	});
 }
 
 /** Resends entries that are only in the log. `disk` is a local copy. */

@@ -45,6 +45,17 @@ export function withLost({ hosts, secrets }: HostsFile, names: readonly string[]
 	};
 }
 
+/** Names the host whose data a recovery keeps. */
+export function withSourceHost({ hosts, secrets }: HostsFile, name: string): HostsFile {
+	const source = hosts.find(host => host.name === name) ?? hosts.find(({ memberName }) => memberName === name);
+	if (!source) {
+		throw new ExpectedError(
+			t('There is no host {0}. The hosts are: {1}.', name, hosts.map(host => host.name).join(', ')),
+		);
+	}
+	return { hosts: hosts.map(host => ({ ...host, isSource: host === source })), secrets };
+}
+
 /** The position at which a text stops being JSON. The message of `JSON.parse` can quote a password instead of naming it. */
 function errorOffsetIn(text: string): number {
 	const isPrefix = (length: number) => {

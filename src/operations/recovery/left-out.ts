@@ -38,17 +38,20 @@ export function leftOut(
 	{ unlisted, comparison }: Decision,
 	hosts: readonly ActHost[],
 ): LeftOut[] {
-	const urlsOf = (members: readonly Member[]) =>
-		members.flatMap(({ clientUrls }) => clientUrls).filter(url => !hosts.some(({ clientUrl }) => clientUrl === url));
+	const own = hosts.flatMap(({ clientUrl, peerUrl }) => [clientUrl, peerUrl]);
+	const urlsOf = (members: readonly Member[]): Pick<LeftOut, 'clientUrls' | 'peerUrls'> => ({
+		clientUrls: members.flatMap(({ clientUrls }) => clientUrls).filter(url => !own.includes(url)),
+		peerUrls: members.flatMap(({ peerUrls }) => peerUrls).filter(url => !own.includes(url)),
+	});
 	const listed = assessments
 		.filter((each, index) => typeof reached[index]?.host === 'string' && 'ssh' in each.host)
 		.map(each => ({
 			name: each.host.name,
 			reason: isAssessed(each) ? reasonFor(each.host.name, reached) : undefined,
-			clientUrls: urlsOf(comparison.members.filter(member => isHostOf(each, member))),
+			...urlsOf(comparison.members.filter(member => isHostOf(each, member))),
 		}));
 	const others = unlisted
 		.filter(({ name }) => !listed.some(each => each.name === name))
-		.map(member => ({ name: member.name, reason: unlistedReason(member.name), clientUrls: urlsOf([member]) }));
+		.map(member => ({ name: member.name, reason: unlistedReason(member.name), ...urlsOf([member]) }));
 	return [...listed, ...others];
 }

@@ -36,7 +36,7 @@ export function entryLoss({ index, term, request, keys }: UncommittedEntry): str
 /** What is lost if the cluster is recovered from the best files; single entries last. */
 export function lossesOfForce(best: HostRank, { ranking, comparison, seen, discarded }: Seen): string[] {
 	return [
-		...disputedLosses(best, ranking),
+		...alarmLosses(best, comparison),
 		...aheadOf(best, ranking),
 		...unseenLosses(comparison),
 		...oldEtcd(best.host, seen),
@@ -73,18 +73,30 @@ export function lossesOfNewClusters(hosts: readonly Assessed[]): string[] {
 	]);
 }
 
-/** A CORRUPT alarm shows that two members differ, not which one is right: a corrupt leader raises it for a sound member. */
-function disputedLosses(best: HostRank, ranking: readonly HostRank[]): string[] {
-	return ranking
-		.filter(({ rank }) => rank.obstacles.some(({ kind }) => kind === 'corrupt'))
-		.map(({ host, rank }) =>
-			t(
-				'Possibly the correct data: {0} has a CORRUPT alarm, but the wrong data can also be that of {1}. Compare them first, and do not continue if {0} is right: `{2}`',
-				host,
-				best.host,
-				shellCommand(['quorum', 'inspect', best.rank.document, 'diff', rank.document]),
-			),
-		);
+/** The keys of hosts whose data is in conflict with another copy. A key that several of them have is listed once. */
+export function listOwnKeys(hosts: readonly Assessed[]): string[] {
+	const listed = new Set<string>();
+	return hosts.flatMap(({ host, disk, ownKeys }) => {
+		const { count = 0, kept = [] } = ownKeys ?? {};
+		const keys = kept.filter(key => !listed.has(key));
+		keys.forEach(key => listed.add(key));
+		const command = shellCommand(['quorum', 'inspect', disk?.document ?? '', 'keys']);
+		return [
+			...keys.map(key => t('Only on {0}: {1}', host.name, key)),
+			...(count > kept.length
+				? [t('Only on {0}: {1} more keys. `{2}` lists all of its keys.', host.name, count - kept.length, command)]
+				: []),
+		];
+	});
+}
+
+/** The alarm shows that two members differed, and the other one may be gone. */
+function alarmLosses({ host, rank }: HostRank, { ranked }: DiskComparison): string[] {
+	const hasAlarm = rank.onlyAlone?.some(({ kind }) => kind === 'corrupt');
+	const isConfirmed = ranked.filter(({ obstacles }) => obstacles.length === 0).length > 1;
+	return hasAlarm && !isConfirmed
+		? [t('Not known: {0} has a CORRUPT alarm, and no other copy confirms its data.', host)]
+		: [];
 }
 
 /** Entries that other members committed and these files lack; they are certainly lost. */

@@ -3,12 +3,14 @@ import { stillSaved } from '../premises.ts';
 import { canStart } from '../../storage/analysis/disk-comparison.ts';
 import type { Plan, PlanAccess, PlanCluster, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
-import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
+import { otherApiServerSteps } from './api-servers.ts';
+import { corruptAlarmsOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import { walBytes } from './check-step.ts';
-import { restartStep, stopApiServersByHandStep } from './control-plane-steps.ts';
+import { restartStep } from './control-plane-steps.ts';
 import { isOfNewCluster, type Decision, type Way } from './decide.ts';
 import {
 	backUpStep,
+	disarmCorruptSteps,
 	fenceByHandSteps,
 	fenceStep,
 	forceSteps,
@@ -40,6 +42,7 @@ export interface PlanOrder {
 /** What the plans that start etcd have in common. */
 export interface Situation {
 	readonly plan: Omit<Plan, 'title' | 'notes' | 'steps'>;
+	readonly assessments: readonly Assessment[];
 	readonly reached: readonly Reached[];
 	/** The hosts that the plan can change. */
 	readonly hosts: readonly ActHost[];
@@ -111,7 +114,7 @@ export function planStart(
 
 /** Returns the reason if the method cannot be automated. */
 export function planNewCluster(
-	{ plan, reached, hosts, left, readings, notes, assessed, accessTo }: Situation,
+	{ plan, assessments, reached, hosts, left, readings, notes, assessed, accessTo }: Situation,
 	way: Way,
 ): Plan | string {
 	const best = hosts.find(({ name }) => name === way.from);
@@ -125,7 +128,8 @@ export function planNewCluster(
 	const { disk, data } = assessed(best) ?? {};
 	const reapply = disk ? reapplySteps(best, disk) : [];
 	const others = hosts.filter(host => host !== best);
-	const reliesOn = [...allUnchanged(readings, best.name, 'changes'), ...stillLeftOut(left, false)];
+	const { stopsLeader = false } = way;
+	const reliesOn = [...allUnchanged(readings, best.name, 'changes'), ...stillLeftOut(left, stopsLeader, best)];
 	const copyBytes = (data?.files ?? []).reduce((sum, { bytes }) => sum + bytes, 0) * 1.1;
 	return {
 		...plan,
@@ -137,12 +141,14 @@ export function planNewCluster(
 			...afterwards(left, hosts),
 		],
 		steps: [
-			...checkAll(best, copyBytes, others, others, disk?.database?.sizeBytes ?? 0, false),
-			...stopAll(hosts, left, false),
+			...checkAll(best, copyBytes, others, others, disk?.database?.sizeBytes ?? 0, stopsLeader),
+			...otherApiServerSteps(assessments, hosts, left),
+			...stopAll(hosts, left, stopsLeader),
 			...inPart(t('Copy the data of {0} and start a new cluster from it', best.name), [
 				backUpStep(best),
 				...others.map(stillStoppedStep),
 				...forceSteps(best, reliesOn, others),
+				...disarmCorruptSteps(best, corruptAlarmsOf(assessments)),
 				...reapply,
 				...withApiServer([best]).map(restartStep),
 			]),
@@ -153,7 +159,7 @@ export function planNewCluster(
 
 /** Returns the reason if the method cannot be automated. */
 export function planRestore(
-	{ plan, reached, hosts, left, readings, notes, accessTo }: Situation,
+	{ plan, assessments, reached, hosts, left, readings, notes, accessTo }: Situation,
 	decision: Decision,
 	{ file, restoredId, deliberate }: PlanOrder,
 ): Plan | string {
@@ -168,7 +174,7 @@ export function planRestore(
 	const allowsLeader = deliberate !== undefined;
 	const reliesOn = [
 		...allUnchanged(readings, first.name, 'moves'),
-		...stillLeftOut(left, allowsLeader),
+		...stillLeftOut(left, allowsLeader, first),
 		...stillSaved(deliberate ?? []),
 	];
 	return {
@@ -184,11 +190,12 @@ export function planRestore(
 				prepareSteps(first, file, plan.id, revision),
 			),
 			...inPart(t('Save a snapshot of the present state'), deliberate ?? []),
-			...(file.isKubernetes && withApiServer(hosts).length === 0 ? [stopApiServersByHandStep()] : []),
+			...otherApiServerSteps(assessments, hosts, left, file.isKubernetes),
 			...stopAll(hosts, left, allowsLeader),
 			...inPart(t('Move the data of {0} aside and start etcd with the restored data', first.name), [
 				...others.map(stillStoppedStep),
 				...restoreSteps(first, reliesOn, others),
+				...disarmCorruptSteps(first, file.corruptIds ?? []),
 				...withApiServer([first]).map(restartStep),
 			]),
 			...rejoinAll(first, others, readings, file.revision),

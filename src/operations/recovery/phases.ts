@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
-import { checkStep, isMovable, walBytes } from './check-step.ts';
+import { checkStep, isMovable, keepsDisk, walBytes } from './check-step.ts';
 import { apiServerStep, restartStep, stopControlPlaneStep } from './control-plane-steps.ts';
 import {
 	fenceByHandSteps,
@@ -27,7 +27,7 @@ export function checkAll(
 	const check = (host: ActHost, bytes: number) =>
 		checkStep(host, Math.ceil(bytes), [
 			...(allowsLeader ? [] : [noLeader(host)]),
-			...(cleared.includes(host) ? [isMovable(host)] : []),
+			...(cleared.includes(host) ? [isMovable(host), keepsDisk(host)] : []),
 		]);
 	return inPart(t('Check programs, disk space and permissions on {0}', namesOf([first, ...others])), [
 		check(first, firstBytes),
@@ -41,7 +41,7 @@ export function stopAll(hosts: readonly ActHost[], left: readonly LeftOut[], all
 		allowsLeader ? stopControlPlaneStep(host) : { ...stopControlPlaneStep(host), precheck: noLeader(host) };
 	const controlPlanes = withApiServer(hosts);
 	return [
-		...fenceByHandSteps(left),
+		...fenceByHandSteps(left, hosts[0]),
 		...inPart(t('Stop the control plane on {0}', namesOf(controlPlanes)), controlPlanes.map(stopControlPlane)),
 		...inPart(
 			t('Stop etcd on {0}', namesOf(hosts)),

@@ -14,6 +14,7 @@ import {
 	keptOn,
 	rejoinStep,
 	resetStep,
+	saveStep,
 	startStep,
 	stopStep,
 } from './rancher-steps.ts';
@@ -128,6 +129,10 @@ function planReset(
 			: t('Start a new cluster from {0} and rejoin the other members', first.name),
 		notes: [...(file ? restorableNotes(file) : []), ...afterwards(first, others, left, url, id, file !== undefined)],
 		steps: [
+			...servers
+				.filter(({ assessed }) => file && assessed.hasLeader === true)
+				.slice(0, 1)
+				.map(saveStep),
 			...checks,
 			...fenceByHandSteps(left),
 			...servers.map(server => ({ ...stopStep(server), undo: undoOfStop(server) })),

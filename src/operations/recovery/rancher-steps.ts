@@ -24,6 +24,19 @@ export function credentialsOf({ dataDir }: Server): string[] {
 	return [`${dataDir}/server/tls`, `${dataDir}/server/cred`];
 }
 
+/** The file stays on the server, also if its settings name a bucket that is not reachable. */
+export function saveStep({ name, program, dataDir }: Server): Step {
+	return byHand(
+		`save-${name}`,
+		t('Save a snapshot of the present state on {0}', name),
+		[
+			'PATH="$PATH:/usr/local/bin:/opt/rke2/bin"',
+			words(program, 'etcd-snapshot', 'save', `--data-dir=${dataDir}`, '--name=before-restore', '--etcd-s3=false'),
+		],
+		[t('The command prints the name of the snapshot. To undo the restore, restore that file.')],
+	);
+}
+
 export function stopStep(server: Server): Step {
 	const { name, program } = server;
 	return byHand(`stop-${name}`, t('Stop {0} on {1}', program, name), stopCommands(server), [

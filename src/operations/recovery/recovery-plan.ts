@@ -30,7 +30,7 @@ export function recoveryPlan(
 			...(deliberate && { deliberate }),
 		});
 	}
-	const readings = readingsOf(assessments, deliberate);
+	const readings = readingsOf(assessments, way.stopsLeader ? [] : deliberate);
 	const addsFlags = way.kind === 'force-new-cluster' || way.kind === 'restore-snapshot';
 	const reached = assessments.map(each => {
 		const host = actHostOf(each, order.id);
@@ -48,8 +48,8 @@ export function recoveryPlan(
 	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments), ...silentMembers(assessments)];
 	const assessed = (host: ActHost) => assessments.filter(isAssessed).find(each => each.host.name === host.name);
 	const accessTo = (used: readonly ActHost[], hasAuthentication: boolean | undefined) =>
-		accessOf(used, assessed, hasAuthentication ?? false, deliberate !== undefined);
-	const situation = { plan, reached, hosts, left, readings, notes, assessed, accessTo };
+		accessOf(used, assessed, hasAuthentication ?? false, deliberate !== undefined || way.stopsLeader === true);
+	const situation = { plan, assessments, reached, hosts, left, readings, notes, assessed, accessTo };
 	switch (way.kind) {
 		case 'start':
 			return planStart(situation, decision);

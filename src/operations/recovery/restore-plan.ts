@@ -27,6 +27,8 @@ export interface RestorableFile {
 	readonly members?: readonly Member[];
 	/** Whether it contains the data of a Kubernetes cluster. */
 	readonly isKubernetes?: boolean;
+	/** The members for which it has a CORRUPT alarm. */
+	readonly corruptIds?: readonly string[];
 	/** Whether etcd requires a user with its data. */
 	readonly hasAuthentication?: boolean;
 	/** Of K3s and RKE2: they show which server token it needs. */
@@ -166,7 +168,7 @@ export function restoreSteps(host: ActHost, reliesOn: readonly Premise[], others
 		},
 		{
 			...startStep(host),
-			...onceRunning(host, etcdCondition([host.clientUrl], { name: 'healthy', despite: ['NOSPACE'] })),
+			...onceRunning(host, etcdCondition([host.clientUrl], { name: 'healthy', despite: ['NOSPACE', 'CORRUPT'] })),
 			timeoutMs: startMs,
 		},
 		{
@@ -246,6 +248,7 @@ export function restorableNotes({
 	sha256,
 	isForeign,
 	sqlite,
+	corruptIds = [],
 }: RestorableFile): string[] {
 	return [
 		...(isForeign
@@ -259,6 +262,9 @@ export function restorableNotes({
 			revision,
 			sha256,
 		),
+		...(corruptIds.length > 0
+			? [t('{0} was saved during a CORRUPT alarm, so its data can be wrong. The plan disarms the alarm.', path)]
+			: []),
 		...(sqlite?.lacksWal ? [describeMissingWal(path)] : []),
 		...(hasTrailer || sqlite
 			? []

@@ -67,6 +67,7 @@ export function wayInWords(kind: Way['kind']): string {
 			commandLine: t('No recovery is possible with this hosts file.'),
 			editor: t('No recovery is possible with these hosts.'),
 		}),
+		'choose-source': t('No recovery is recommended until you choose whose data to keep.'),
 		'force-new-cluster': t('start a new cluster from the best files and rejoin the other members (force-new-cluster)'),
 		'restore-snapshot': t('restore a snapshot (restore-snapshot)'),
 	}[kind];

@@ -18,7 +18,7 @@ export function findFailedLogins({ assessments }: Surveyed): string[] {
 	);
 }
 
-/** The hosts that may be lost for good: neither they nor their etcd respond. None if no host is left to recover on. */
+/** The hosts that may be lost for good: neither they nor their etcd respond, or they are empty. None if no host is left to recover on. */
 export function findLosable({ assessments, decision }: Surveyed): Unread[] {
 	if (!assessments.some(isAssessed)) {
 		return [];
@@ -27,9 +27,9 @@ export function findLosable({ assessments, decision }: Surveyed): Unread[] {
 	const findHost = (name: string) => assessments.find(({ host }) => host.name === name);
 	// A voter that responds, and whose host is not known, can run on any host that is not known to be another member.
 	const isVoterUnplaced = decision.unread.some(({ name, responds }) => responds && !findHost(name));
-	return decision.unread.filter(({ name, responds }) => {
+	return decision.unread.filter(({ name, responds, mayBeLost }) => {
 		const host = findHost(name);
-		return !responds && !(isVoterUnplaced && host && !members.some(member => isHostOf(host, member)));
+		return (!responds || mayBeLost) && !(isVoterUnplaced && host && !members.some(member => isHostOf(host, member)));
 	});
 }
 

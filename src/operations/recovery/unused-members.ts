@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { compareContent } from '../../storage/analysis/copy-conflicts.ts';
 import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
 
@@ -33,8 +34,22 @@ export function unusedMembers(
 		if (kind === 'restore-snapshot') {
 			return [t('{0} has usable data (revision {1}). The snapshot replaces it.', name, rank.revision ?? '?')];
 		}
-		return kind === 'force-new-cluster' && name !== from
+		if (kind !== 'force-new-cluster' || name === from) {
+			return [];
+		}
+		const source = assessments.filter(isAssessed).find(({ host }) => host.name === from);
+		if (source?.host.isSource) {
+			return [t('{0} is not used: you have named {1} as the source.', name, source.host.name)];
+		}
+		const verdict = each.disk && source?.disk && compareContent(each.disk, source.disk);
+		return verdict?.isSame && !verdict.isPartial
 			? [t('{0} is not used: {1} has the same or later data (revision {2}).', name, from ?? '', revisionOf(from))]
-			: [];
+			: [
+					t(
+						'{0} is not used: {1} is as far or further in the log. Not all of their keys could be compared.',
+						name,
+						from ?? '',
+					),
+				];
 	});
 }

@@ -2,7 +2,10 @@ import type { MemberDisk, StoredDatabase } from '../../model/disk-facts.ts';
 import type { DocumentId, Member } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { identityOf, type ClusterIdentity } from './cluster-identity.ts';
+import { areInConflict, committedOf, compareContent, haveTwoHistories, isEmpty, isOutvoted } from './copy-conflicts.ts';
 import { findStartObstacles, type LoggedDisk, type StartObstacle } from './start-obstacles.ts';
+
+export { committedOf } from './copy-conflicts.ts';
 
 /** Why a cluster should not be recovered from a member's files. */
 export interface Obstacle {
@@ -13,6 +16,8 @@ export interface Obstacle {
 		| 'not-listed'
 		| 'members-unknown'
 		| 'not-a-voter'
+		| 'other-history'
+		| 'other-data'
 		| 'corrupt'
 		| 'being-written'
 		| StartObstacle['kind'];
@@ -42,6 +47,8 @@ export interface RankedDisk {
 	readonly obstacles: readonly Obstacle[];
 	/** Why the member must not start among the others, although a new cluster can start from its files. */
 	readonly onlyAlone?: readonly Obstacle[];
+	/** The copies with other data or another history. */
+	readonly conflicts?: readonly DocumentId[];
 }
 
 export interface DiskComparison {
@@ -51,8 +58,10 @@ export interface DiskComparison {
 	readonly identity?: ClusterIdentity;
 	/** Best first: data directories without obstacles before those with obstacles, each group by its content. */
 	readonly ranked: readonly RankedDisk[];
-	/** The best one without obstacles. */
+	/** The best one without obstacles. Undefined while there are `sides`. */
 	readonly best?: RankedDisk;
+	/** The latest copy of each side, if copies are in conflict and no majority decides. */
+	readonly sides?: readonly DocumentId[];
 	/** From the undamaged database with the highest raft index, if there is one. */
 	readonly members: readonly Member[];
 	/** Members without files in this comparison. */
@@ -62,15 +71,34 @@ export interface DiskComparison {
 	readonly twice: readonly { readonly memberId: string; readonly documents: readonly DocumentId[] }[];
 }
 
-/** Ranks the files of several members as a source for a recovery. Does no I/O. */
-export function compareDisks(disks: readonly LoggedDisk[]): DiskComparison {
-	const clusterId = mostFrequent(disks.map(disk => disk.clusterId).filter(id => id !== undefined));
+/**
+ * Ranks the files of several members as a source for a recovery: the latest copy that the majority agrees with, unless the user has
+ * named the `source`. Does no I/O.
+ */
+export function compareDisks(disks: readonly LoggedDisk[], source?: DocumentId): DiskComparison {
+	const named = disks.find(({ document }) => document === source);
+	const clusterId = named?.clusterId ?? mostFrequentId(disks.filter(disk => !isEmpty(disk))) ?? mostFrequentId(disks);
 	const sameId = disks.filter(disk => isOf(disk, clusterId));
 	const newClusters = sameId.filter(disk => isNewCluster(disk, sameId));
-	const own = sameId.filter(disk => !newClusters.includes(disk));
+	const copies = disks.filter(disk => !newClusters.includes(disk));
+	const sides = named ? [named] : findSides(copies);
+	const chosen = sides.length === 1 ? sameId.find(disk => sides.includes(disk)) : undefined;
+	const overruling = (disk: LoggedDisk): Obstacle[] =>
+		sameId.includes(disk) && copies.includes(disk) ? whyOverruled(disk, copies, chosen, named !== undefined) : [];
+	const own = sameId.filter(disk => copies.includes(disk) && overruling(disk)[0]?.kind !== 'other-history');
 	const highestCommitted = Math.max(0, ...own.map(disk => committedOf(disk) ?? 0));
-	const ranked = disks.map(disk => rank(disk, clusterId, highestCommitted, newClusters.includes(disk))).sort(byWorth);
-	const best = ranked.find(({ obstacles }) => obstacles.length === 0);
+	const ranked = disks
+		.map((disk): RankedDisk => {
+			const ranking = rank(disk, clusterId, own.includes(disk) ? highestCommitted : 0, newClusters.includes(disk));
+			const conflicts = copies.includes(disk) ? copies.filter(other => areInConflict(disk, other, copies)) : [];
+			return {
+				...ranking,
+				obstacles: [...ranking.obstacles, ...overruling(disk)],
+				...(conflicts.length > 0 && { conflicts: conflicts.map(({ document }) => document) }),
+			};
+		})
+		.sort((a, b) => Number(b.document === source) - Number(a.document === source) || byWorth(a, b));
+	const best = sides.length > 1 ? undefined : ranked.find(({ obstacles }) => obstacles.length === 0);
 	const database = furthestDatabase(own);
 	const members = database?.members ?? [];
 	const seen = new Set(own.map(disk => disk.memberId));
@@ -80,6 +108,7 @@ export function compareDisks(disks: readonly LoggedDisk[]): DiskComparison {
 		...(clusterId !== undefined && database && { identity: identityOf(clusterId, database) }),
 		ranked,
 		...(best && { best }),
+		...(sides.length > 1 && { sides: sides.map(({ document }) => document) }),
 		members,
 		unseen: members.filter(({ id }) => !seen.has(id)),
 		hasMajority: voters.filter(({ id }) => seen.has(id)).length * 2 > voters.length,
@@ -87,19 +116,59 @@ export function compareDisks(disks: readonly LoggedDisk[]): DiskComparison {
 	};
 }
 
+/** The latest usable copy of each group that agrees and is not outvoted, best first. A running member can be stopped and used. */
+function findSides(copies: readonly LoggedDisk[]): LoggedDisk[] {
+	const candidates = copies
+		.filter(disk => !isOutvoted(disk, copies) && (!isEmpty(disk) || copies.every(isEmpty)))
+		.map(disk => ({ disk, ranking: rank(disk, disk.clusterId, 0, false) }))
+		.filter(({ ranking }) => ranking.obstacles.every(({ kind }) => kind === 'being-written'))
+		.sort((a, b) => byWorth(a.ranking, b.ranking));
+	const sides: LoggedDisk[] = [];
+	for (const { disk } of candidates) {
+		if (sides.every(side => areInConflict(side, disk, copies) || isDisputed(side, disk))) {
+			sides.push(disk);
+		}
+	}
+	return sides;
+}
+
+/** An alarm shows that two members differ, not which one is right: a corrupt leader raises it for an intact member. */
+function isDisputed(a: MemberDisk, b: MemberDisk): boolean {
+	const verdict = compareContent(a, b);
+	return (!verdict || verdict.isPartial === true) && hasCorruptAlarm(a) !== hasCorruptAlarm(b);
+}
+
+function hasCorruptAlarm({ database, memberId }: MemberDisk): boolean {
+	return database?.alarms.some(each => each.alarm === 'CORRUPT' && [memberId, '0'].includes(each.memberId)) ?? false;
+}
+
+/** Why a copy is given up for another one. `source` is undefined while the user has to choose. */
+function whyOverruled(
+	disk: LoggedDisk,
+	copies: readonly LoggedDisk[],
+	source: LoggedDisk | undefined,
+	isNamed: boolean,
+): Obstacle[] {
+	if (!isNamed && isOutvoted(disk, copies)) {
+		return [{ kind: 'other-data', message: t('Its data differs from that of the majority.') }];
+	}
+	if (!source || !areInConflict(disk, source, copies)) {
+		return [];
+	}
+	const name = source.memberName ?? source.document;
+	return haveTwoHistories(disk, source, copies)
+		? [{ kind: 'other-history', message: t('It has another history than {0}.', name) }]
+		: [{ kind: 'other-data', message: t('Its data differs from that of {0}.', name) }];
+}
+
 /** Whether its log has other entries than that of the cluster. */
 export function isOfOtherCluster({ obstacles }: RankedDisk): boolean {
-	return obstacles.some(({ kind }) => kind === 'other-cluster' || kind === 'new-cluster');
+	return obstacles.some(({ kind }) => ['other-cluster', 'new-cluster', 'other-history'].includes(kind));
 }
 
 /** Whether the member can start with its files as a voter of this cluster. One that is being written runs already. */
 export function canStart({ obstacles, onlyAlone = [] }: RankedDisk): boolean {
 	return onlyAlone.length === 0 && obstacles.every(({ kind }) => kind === 'being-written');
-}
-
-export function committedOf({ log, database }: MemberDisk): number | undefined {
-	const known = [log?.commitIndex, database?.consistentIndex].filter(index => index !== undefined);
-	return known.length === 0 ? undefined : Math.max(...known);
 }
 
 /**
@@ -129,7 +198,10 @@ function rank(disk: LoggedDisk, clusterId: string | undefined, furthest: number,
 	const { document, memberId, memberName, log, database } = disk;
 	const committed = committedOf(disk);
 	const atStart = findStartObstacles(disk);
-	const onlyAlone = atStart.filter(({ kind }) => kind === 'log-cut' || kind === 'rejected');
+	const onlyAlone: Obstacle[] = atStart.filter(({ kind }) => kind === 'log-cut' || kind === 'rejected');
+	if (hasCorruptAlarm(disk)) {
+		onlyAlone.push({ kind: 'corrupt', message: t('The member has an active CORRUPT alarm.') });
+	}
 	return {
 		document,
 		...(memberId !== undefined && { memberId }),
@@ -173,9 +245,6 @@ function* obstaclesOf(disk: MemberDisk, clusterId: string | undefined): Generato
 		yield { kind: 'members-unknown', message: t('The member list could not be read.') };
 	} else if (membership === 'listed' && !isVoter(disk)) {
 		yield { kind: 'not-a-voter', message: t('Member {0} is not a voter.', memberId) };
-	}
-	if (database?.alarms.some(alarm => alarm.alarm === 'CORRUPT' && [memberId, '0'].includes(alarm.memberId))) {
-		yield { kind: 'corrupt', message: t('The member has an active CORRUPT alarm.') };
 	}
 }
 
@@ -227,7 +296,8 @@ function furthestDatabase(disks: readonly MemberDisk[]): StoredDatabase | undefi
 		.sort((a, b) => Number(hasWholeList(b)) - Number(hasWholeList(a)) || indexOf(b) - indexOf(a))[0]?.database;
 }
 
-function mostFrequent(values: readonly string[]): string | undefined {
+function mostFrequentId(disks: readonly MemberDisk[]): string | undefined {
+	const values = disks.flatMap(({ clusterId }) => clusterId ?? []);
 	const groups = [...Map.groupBy(values, value => value)].sort(([, a], [, b]) => b.length - a.length);
 	return groups[0]?.[0];
 }

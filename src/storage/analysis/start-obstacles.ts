@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
+import type { Copy } from './copy-conflicts.ts';
 
 /** What etcd said about its data when it last exited. `rejected`: it can read the files, but they do not fit its peers. */
 export interface LoggedDataFault {
@@ -7,7 +8,7 @@ export interface LoggedDataFault {
 	readonly because: string;
 }
 
-export type LoggedDisk = MemberDisk & { readonly loggedFault?: LoggedDataFault | undefined };
+export type LoggedDisk = Copy & { readonly loggedFault?: LoggedDataFault | undefined };
 
 /** Why a member cannot start with its files and vote. */
 export interface StartObstacle {

@@ -1,4 +1,5 @@
 import { check } from '../../engine/check.ts';
+import { haveTwoHistories } from '../analysis/copy-conflicts.ts';
 import { compareDisks } from '../analysis/disk-comparison.ts';
 import { diskLabel, diskSubject, severalOf } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
@@ -10,6 +11,7 @@ export default check({
 	remedy:
 		'Recover only from files of one cluster. Files with another cluster ID come from a cluster that was restored or bootstrapped with another token.',
 	severity: 'error',
+	guards: 'identity',
 	needs: ['disks'],
 	*run({ disks }) {
 		const several = yield* severalOf(disks);
@@ -26,6 +28,21 @@ export default check({
 						clusterId ?? '',
 					),
 					subject: diskSubject(disk),
+				};
+			}
+		}
+		const own = several.filter(disk => disk.clusterId === clusterId);
+		for (const [index, disk] of own.entries()) {
+			const other = own.slice(0, index).find(each => haveTwoHistories(each, disk, own));
+			if (other) {
+				yield {
+					message: t(
+						'{0} and {1} have two histories: one has removed the other, which may have gone on without it.',
+						diskLabel(other),
+						diskLabel(disk),
+					),
+					subject: diskSubject(disk),
+					remedy: t('Keep both. Run `quorum recover assess --hosts hosts.json`, which lists the keys of each side.'),
 				};
 			}
 		}

@@ -1,4 +1,5 @@
 import { check } from '../../engine/check.ts';
+import { compareContent, isOutvoted } from '../analysis/copy-conflicts.ts';
 import { diskLabel, diskSubject, severalOf } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
 
@@ -9,30 +10,30 @@ export default check({
 	remedy:
 		'Run `quorum inspect PATH diff OTHER` to see which keys differ, and recover from the side with the right data. The majority may be the side that lost data, so keep all copies.',
 	severity: 'error',
+	guards: 'data',
 	needs: ['disks'],
 	*run({ disks }) {
 		const several = yield* severalOf(disks);
-		const hashed = several.flatMap(disk => (disk.database?.hash ? [{ disk, ...disk.database.hash }] : []));
-		if (several.length > 0 && hashed.length < 2) {
+		const copies = several.filter(({ database }) => database !== undefined);
+		const pairs = copies.flatMap((first, index) =>
+			copies.slice(index + 1).map(second => ({ first, second, verdict: compareContent(first, second) })),
+		);
+		if (several.length > 0 && pairs.every(({ verdict }) => !verdict)) {
 			yield { unknown: t('No two databases have a common revision to compare.'), missing: ['disks'] };
-		}
-		const byCompaction = [...Map.groupBy(hashed, each => each.compactRevision).values()];
-		// The hash depends on the compaction revision.
-		if (byCompaction.length > 1) {
+		} else if (pairs.some(({ verdict }) => !verdict || verdict.isPartial)) {
 			yield {
-				unknown: t('Some databases were compacted at different revisions and cannot be compared.'),
+				unknown: t('Some databases are damaged or have no revision in common, so not all keys were compared.'),
 				missing: ['disks'],
 			};
 		}
-		for (const group of byCompaction) {
-			const [first, ...others] = group;
-			for (const other of first ? others.filter(({ hash }) => hash !== first.hash) : []) {
+		for (const { first, second, verdict } of pairs) {
+			if (verdict?.isSame === false) {
 				yield {
 					message: t(
 						'The data of {0} and {1} differs at revision {2}.',
-						...[diskLabel(first?.disk ?? other.disk), diskLabel(other.disk), other.revision],
+						...[diskLabel(first), diskLabel(second), verdict.revision],
 					),
-					subject: diskSubject(other.disk),
+					subject: diskSubject(isOutvoted(first, copies) ? first : second),
 				};
 			}
 		}

@@ -13,6 +13,7 @@ export default check({
 	title: 'Database is ahead of the WAL',
 	remedy: replaceOrRecover,
 	severity: 'error',
+	guards: 'data',
 	needs: ['disks'],
 	*run({ disks }) {
 		for (const disk of yield* withBoth(disks)) {

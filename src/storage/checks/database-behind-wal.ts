@@ -11,6 +11,7 @@ export default check({
 	title: 'Database is too old for its WAL',
 	remedy: composed('A manually restored database does not match this WAL.', howToReplace),
 	severity: 'error',
+	guards: 'data',
 	needs: ['disks'],
 	*run({ disks }) {
 		for (const disk of yield* withBoth(disks)) {

@@ -11,6 +11,7 @@ export default check({
 	title: 'Database file is corrupt',
 	remedy: composed('Do not start a cluster from it.', replaceOrRecover),
 	severity: 'error',
+	guards: 'data',
 	needs: ['disks'],
 	*run({ disks }) {
 		if (!disks.some(disk => disk.database || disk.unread.some(({ part }) => part === 'database'))) {

@@ -12,6 +12,7 @@ export default check({
 	remedy: composed('Do not recover from these files.', howToRejoin),
 	// Source: etcd issue 13848, "removed all voters"
 	severity: 'error',
+	guards: 'identity',
 	needs: ['disks'],
 	*run({ disks }) {
 		for (const disk of yield* withBoth(disks)) {

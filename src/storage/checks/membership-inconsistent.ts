@@ -13,6 +13,7 @@ export default check({
 	remedy:
 		'Do not start a cluster from these files until you know the cause. Another member or a snapshot may be intact.',
 	severity: 'error',
+	guards: 'identity',
 	needs: ['disks'],
 	*run({ disks }) {
 		const seen = yield* withDatabase(disks);

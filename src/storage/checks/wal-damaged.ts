@@ -14,6 +14,7 @@ export default check({
 	title: 'WAL is corrupt',
 	remedy: composed('Never delete WAL files by hand.', howToReplace),
 	severity: 'error',
+	guards: 'data',
 	needs: ['disks'],
 	*run({ disks }) {
 		if (!disks.some(disk => disk.walFiles > 0)) {

@@ -10,6 +10,7 @@ export default check({
 	title: 'WAL entries are missing',
 	remedy: composed('If this is the last member, look for the missing WAL file first.', howToReplace),
 	severity: 'error',
+	guards: 'data',
 	needs: ['disks'],
 	*run({ disks }) {
 		for (const disk of yield* withLog(disks)) {

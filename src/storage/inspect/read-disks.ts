@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import { readHead } from '../../base/node/read-file.ts';
 import { distributionIn } from '../../procedures/installation-signs.ts';
+import { withComparisons } from './compare-content.ts';
 import { diskOf } from './disk-of.ts';
 import { storedHash } from './stored-database.ts';
 import { Target } from './target.ts';
@@ -23,7 +24,16 @@ export async function readDisks(
 		const distribution = findDistribution(path);
 		disks.push({ ...disk, ...(distribution && { distribution }) });
 	}
-	return withHashes(disks, signal, onRead);
+	return compareDatabases(disks, signal, onRead);
+}
+
+/** Adds the facts that show whether the databases have the same content. */
+export async function compareDatabases(
+	disks: readonly MemberDisk[],
+	signal: AbortSignal,
+	onRead?: ReadOptions['onRead'],
+): Promise<MemberDisk[]> {
+	return withComparisons(await withHashes(disks, signal, onRead), signal, onRead);
 }
 
 /** From each folder that users name to the one with `member`. */

@@ -48,6 +48,7 @@ async function contentsOf(database: Database, signal: AbortSignal) {
 		auth: authTally(database),
 		freedSecrets: await finish(freedSecrets(database, used), signal),
 		...tokenHashesOf(statistics),
+		...apiServersOf(statistics),
 		keySpace: keySpaceOf(statistics),
 	};
 }
@@ -102,6 +103,21 @@ export function tokenHashesOf({ keys }: KeyStatistics): Pick<StoredDatabase, 'to
 		}
 	}
 	return tokenHashes.length > 0 ? { tokenHashes } : {};
+}
+
+/** Far more than any cluster has. */
+const maxApiServers = 100;
+
+/** Each API server keeps the key `PREFIX/masterleases/ADDRESS`. Without quorum, it does not expire. */
+export function apiServersOf({ keys }: KeyStatistics): Pick<StoredDatabase, 'apiServers'> {
+	const apiServers: string[] = [];
+	for (const [key, { liveBytes }] of keys) {
+		const address = liveBytes > 0 ? /\/masterleases\/([\da-f.:]{2,45})$/i.exec(key)?.[1] : undefined;
+		if (address !== undefined && apiServers.length < maxApiServers) {
+			apiServers.push(address);
+		}
+	}
+	return apiServers.length > 0 ? { apiServers } : {};
 }
 
 /** HashKV at a revision, as the member would report it. */

@@ -14,6 +14,16 @@ export async function fastCrc32c(): Promise<Digest<number>> {
 	};
 }
 
+/** The same for many short inputs. */
+export async function fastChecksum(): Promise<(...parts: readonly Uint8Array[]) => number> {
+	const hasher = await createCRC32(castagnoli);
+	return (...parts) => {
+		hasher.init();
+		parts.forEach(part => hasher.update(part));
+		return Number.parseInt(hasher.digest('hex'), 16);
+	};
+}
+
 export function sha256(): Digest<Uint8Array> {
 	const hash = createHash('sha256');
 	return { update: bytes => hash.update(bytes), value: () => hash.digest() };

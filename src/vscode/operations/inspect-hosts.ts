@@ -58,10 +58,13 @@ export async function inspectHosts(app: App, cluster: ClusterHosts, purpose: Pur
 
 function listOptions(app: App, { cluster, seen }: Inspected, purpose: Purpose): Option[] {
 	const { saved, hosts } = cluster;
-	const { ways, withheld } = seen.decision;
+	const { ways, withheld, choice } = seen.decision;
 	const failed = findFailedLogins(seen);
 	const survivors = purpose === 'recover' ? findSurvivors(seen) : [];
-	const canContinue = purpose === 'recover' ? ways.some(isRecovery) : !withheld && seen.assessments.some(isAssessed);
+	const canContinue =
+		purpose === 'recover'
+			? ways.some(isRecovery) || choice !== undefined
+			: !withheld && seen.assessments.some(isAssessed);
 	const option = (icon: string, label: string, detail: string, take: Option['take'], isOffered = true): Option[] =>
 		isOffered ? [{ label, detail, take, iconPath: new ThemeIcon(icon) }] : [];
 	const changeLogin = async (): Promise<Outcome> => {
@@ -114,7 +117,7 @@ async function chooseLost(seen: Survey): Promise<string[]> {
 	const chosen = await window.showQuickPick(
 		findLosable(seen).map(({ name }) => ({ label: name })),
 		{
-			title: t('These hosts do not respond and may have the latest data'),
+			title: t('These hosts may have the latest data'),
 			placeHolder: t('Select only hosts whose data is lost for good'),
 			canPickMany: true,
 			ignoreFocusOut: true,

@@ -1,10 +1,11 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
-import { demandRecovery, planOf } from '../../operations/run/recover/recover.ts';
+import { withSourceHost } from '../../operations/recovery/hosts-file.ts';
+import { demandRecovery, planOf, whyWithoutRecovery } from '../../operations/run/recover/recover.ts';
 import type { App } from '../app.ts';
 import { inspectHosts, showManualSteps } from './inspect-hosts.ts';
 import { chooseClusterHosts, type ClusterHosts } from './recovery-hosts.ts';
-import { chooseSnapshot, chooseWay } from './recovery.ts';
+import { chooseSnapshot, chooseSource, chooseWay } from './recovery.ts';
 
 /** Asks for the cluster, its hosts and a method of recovery, then runs the plan. Changes nothing if canceled. */
 export async function recoverCluster(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
@@ -21,8 +22,12 @@ async function recover(app: App, given: ClusterHosts): Promise<PlanEnd | undefin
 	}
 	const { cluster, seen } = inspected;
 	const { saved, secrets, hosts } = cluster;
-	demandRecovery(seen, 'start');
 	const [first] = seen.decision.ways;
+	if (first?.kind === 'choose-source' && seen.decision.choice?.hosts.length && !whyWithoutRecovery(seen)) {
+		const source = await chooseSource(seen);
+		return source === undefined ? undefined : recover(app, { ...cluster, hosts: withSourceHost(hosts, source) });
+	}
+	demandRecovery(seen, 'start');
 	const isStop = first?.kind === 'stop-new-cluster';
 	const way = isStop ? first : await chooseWay(seen);
 	const snapshot = way?.kind === 'restore-snapshot' ? await chooseSnapshot(seen) : undefined;

@@ -1,6 +1,7 @@
 import { window } from 'vscode';
 import type { Survey } from '../../operations/run/recover/recover.ts';
 import { t } from '../../base/localize.ts';
+import { isAssessed } from '../../operations/recovery/assessment.ts';
 import { isRecovery, type Way } from '../../operations/recovery/decide.ts';
 import { wayInWords } from '../../operations/recovery/survey-text.ts';
 
@@ -14,6 +15,23 @@ export async function chooseWay({ decision }: Survey): Promise<Way | undefined> 
 	}));
 	const placeHolder = t('Select a recovery method. You can review the plan before it runs.');
 	return (await window.showQuickPick(items, { placeHolder, ignoreFocusOut: true }))?.way;
+}
+
+/** Prompts for the host whose data is kept. The page next to the prompt lists all keys of each side. */
+export async function chooseSource({ decision, assessments }: Survey): Promise<string | undefined> {
+	const items = (decision.choice?.hosts ?? []).map(label => {
+		const { ownKeys, disk } = assessments.filter(isAssessed).find(({ host }) => host.name === label) ?? {};
+		return {
+			label,
+			description: t('revision {0}', disk?.database?.revision ?? '?'),
+			detail: ownKeys?.count
+				? t('Keys that only this side has: {0}, such as {1}', ownKeys.count, ownKeys.kept.slice(0, 3).join(', '))
+				: '',
+		};
+	});
+	const title = decision.choice?.reasons[0] ?? '';
+	const placeHolder = t('Select the host whose data you keep. The other data is moved aside on its host.');
+	return (await window.showQuickPick(items, { title, placeHolder, ignoreFocusOut: true }))?.label;
 }
 
 /** Prompts for a saved snapshot or any file. `undefined` if the user cancels. */

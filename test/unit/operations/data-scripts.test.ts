@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { backUp, canMove, clearMember, isBackedUp, place } from '../../../src/operations/recovery/data-scripts.ts';
+import {
+	backUp,
+	canMove,
+	clearMember,
+	isBackedUp,
+	place,
+	staysOnDisk,
+} from '../../../src/operations/recovery/data-scripts.ts';
 import type { HostScript } from '../../../src/operations/recovery/host-script.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
@@ -40,6 +47,13 @@ describe('The files of a member', () => {
 		];
 		assert.deepEqual(scripts.map(run), ['0', '0', '0']);
 		assert.equal(shell(`cat copy/fast/0.wal fast.old/0.wal fast/0.wal; ls 'a b/member'`), 'log\nlog\nnew\nsnap');
+	});
+
+	it('are not replaced if a link leads to another disk', () => {
+		const { dataDir, shell } = memberAfter(`mv 'a b/member/wal' fast; ln -s "$PWD/fast" 'a b/member/wal'`);
+		assert.equal(run(staysOnDisk({ dataDir })), '0');
+		shell(`ln -sfn /proc 'a b/member/wal'`);
+		assert.equal(run(staysOnDisk({ dataDir })), `1 ${dataDir}/member/wal`);
 	});
 
 	it('cannot be moved aside if their folder is a mount point', () => {

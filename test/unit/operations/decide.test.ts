@@ -101,9 +101,32 @@ describe('The recovery decision', () => {
 		const alarms = [{ memberId: 'b2', alarm: 'CORRUPT' }];
 		const [leader, blamed] = ['a1', 'b2'].map(id => diskOf(id, {}));
 		Object.assign(blamed?.database ?? {}, { alarms });
-		const [way] = decide([host('h1', leader), host('h2', blamed), gone('h3')]).ways;
-		assert.deepEqual([way?.kind, way?.from], ['force-new-cluster', 'h1']);
-		assert.match(way?.losses.join() ?? '', /h2 has a CORRUPT alarm.*that of h1.*`quorum inspect a1 diff b2`/);
+		const { ways, choice } = decide([host('h1', leader), host('h2', blamed), gone('h3')]);
+		assert.deepEqual([ways[0]?.kind, choice?.hosts], ['choose-source', ['h1', 'h2']]);
+		const [alone] = decide([gone('h1'), host('h2', blamed), gone('h3')]).ways;
+		assert.deepEqual([alone?.kind, alone?.from], ['force-new-cluster', 'h2']);
+		assert.match(alone?.losses.join() ?? '', /h2 has a CORRUPT alarm, and no other copy confirms/);
+	});
+
+	it('starts from files with an error of a check that guards plans only if the user names them', () => {
+		const disk = diskOf('a1', {});
+		Object.assign(disk.database ?? {}, { confState: { voters: ['a1', 'b2', 'c3', 'd4'], learners: [] } });
+		const first = host('h1', disk);
+		const [way] = decide([first, gone('h2'), gone('h3')]).ways;
+		assert.deepEqual(
+			[way?.kind, way?.reasons],
+			['choose-source', ['a1: raft counts d4, which is not in the member list.']],
+		);
+		const named = { ...first, host: { ...first.host, isSource: true } };
+		assert.deepEqual(kindsOf(named, gone('h2'), gone('h3')), ['force-new-cluster']);
+	});
+
+	it('does not start a majority whose logs lack committed entries', () => {
+		const latest = host('h3', diskOf('c3', { committed: 120, applied: 120, last: 120 }));
+		const waysWith = (last: number) =>
+			decide([host('h1', diskOf('a1', {})), host('h2', diskOf('b2', { last })), latest]).ways;
+		assert.deepEqual([waysWith(100)[0]?.kind, waysWith(100)[0]?.from], ['force-new-cluster', 'h3']);
+		assert.equal(waysWith(120)[0]?.kind, 'start');
 	});
 
 	it('believes a learner that has a leader only if no voter contradicts it', () => {

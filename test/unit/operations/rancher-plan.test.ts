@@ -10,6 +10,7 @@ import type { Assessed, Assessment } from '../../../src/operations/recovery/asse
 import { decide, type Method } from '../../../src/operations/recovery/decide.ts';
 import { recoveryPlan } from '../../../src/operations/recovery/recovery-plan.ts';
 import type { RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
+import { copySqlite } from '../../../src/operations/run/recover/copy-sqlite.ts';
 import { demandRecovery, type Survey } from '../../../src/operations/run/recover/recover.ts';
 import { deliberateRestoreOf } from '../../../src/operations/run/recover/restore.ts';
 import { readServerTokens } from '../../../src/operations/run/recover/server-tokens.ts';
@@ -144,7 +145,10 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 
 	it('know the servers without data, and reset the survivor before they join', async () => {
 		const hosts = await lostQuorum();
-		assert.deepEqual(decide(hosts).unread, []);
+		assert.deepEqual(
+			decide(hosts).unread.map(({ name, reason }) => `${name} ${/is empty/.test(reason)}`),
+			['s1 true', 's3 true'],
+		);
 		assert.deepEqual(stepIds(planOf(hosts, 'force-new-cluster')), [
 			...['stop-s1', 'stop-s2', 'stop-s3'],
 			...['reset-s2', 'start-s2', 'rejoin-s1', 'rejoin-s3'],
@@ -345,6 +349,23 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 		assert.throws(() => demandRecovery(seen), /s1 keeps its data in SQLite.*snapshot restore state\.db/);
 		writeFileSync(`${root}/etcd.db`, backupBytes);
 		await assert.rejects(deliberateRestoreOf(seen, { snapshot: `${root}/etcd.db` }, signal), /in SQLite/);
+	});
+
+	it('list the keys that the restore of state.db loses', async () => {
+		const setUp = await server(1, { store: 'sqlite', command: 'server' });
+		using present = new KineFile(`${root}/present/state.db`);
+		using backup = new KineFile(`${root}/backup/state.db`);
+		[present, backup].forEach(file => file.put(`/bootstrap/${hash}`, Buffer.from('x')));
+		present.put('/registry/secrets/shop/new', Buffer.from('x'));
+		const sqliteCopy = await copySqlite(localShell('s1', signal), present.path, `${root}/copy`);
+		const plan = await deliberateRestoreOf(surveyOf([{ ...setUp, sqliteCopy }]), { snapshot: backup.path }, signal);
+		assert.ok(plan.losses.includes('Lost: /registry/secrets/shop/new'), plan.losses.join('\n'));
+	});
+
+	it('save a snapshot before they restore one on a cluster that works', async () => {
+		const plan = planOf([{ ...(await server(1)), hasLeader: true }], 'restore-snapshot', snapshot);
+		assert.ok(typeof plan !== 'string', String(plan));
+		assert.match(plan.steps[0]?.command ?? '', /k3s etcd-snapshot save/);
 	});
 
 	it('refuse a state.db with an open transaction in its rollback journal', async () => {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Assessment } from '../../../src/operations/recovery/assessment.ts';
 import { decide } from '../../../src/operations/recovery/decide.ts';
 import { planOf } from '../../../src/operations/run/recover/recover.ts';
 import { deliberateRestoreOf } from '../../../src/operations/run/recover/restore.ts';
@@ -47,7 +48,10 @@ describe('A hosts file', () => {
 	});
 
 	it('can list members that a restore gave other cluster IDs, whose writes are a possible loss', () => {
-		const [first] = decide([survivor, host('cp-2', 2, 'bb', [2]), host('cp-3', 3, 'cc', [3])]).ways;
+		const hosts = [survivor, host('cp-2', 2, 'bb', [2]), host('cp-3', 3, 'cc', [3])];
+		assert.deepEqual(decide(hosts).choice?.hosts, ['cp-1', 'cp-2', 'cp-3']);
+		const named = (each: Assessment): Assessment => ({ ...each, host: { ...each.host, isSource: each === survivor } });
+		const [first] = decide(hosts.map(named)).ways;
 		assert.match(first?.losses.join(' ') ?? '', /Writes to cluster bb on cp-2/);
 	});
 });

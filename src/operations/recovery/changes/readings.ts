@@ -10,8 +10,8 @@ export interface Reading {
 }
 
 /**
- * One for each host whose data is known; the plan lists the others as a possible loss. `deliberate` is set for a restore on
- * purpose, the only plan that replaces the data of a working cluster. It has the steps that save that data.
+ * One for each host whose data is known; the plan lists the others as a possible loss. `deliberate` is set for a plan that
+ * replaces the data of a working cluster on purpose. It has the steps that save that data.
  */
 export function readingsOf(assessments: readonly Assessment[], deliberate: readonly Step[] | undefined): Reading[] {
 	const snapshot = findSaved(deliberate ?? []);

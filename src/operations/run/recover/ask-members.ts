@@ -28,7 +28,7 @@ export async function askMembers(
 	const hasAnswered = seen.filter(({ hasLeader }) => hasLeader !== undefined);
 	const open = seen.flatMap(storedMembersOf).filter(member => !hasAnswered.some(each => isHostOf(each, member)));
 	const urls = [...new Set(open.flatMap(({ clientUrls }) => clientUrls))].filter(isHttp);
-	if (urls.length === 0 || hasAnswered.some(({ hasLeader }) => hasLeader === true)) {
+	if (urls.length === 0) {
 		return [...assessments];
 	}
 	const fromHosts = seen.map(async ({ host, look }) => {

@@ -5,17 +5,26 @@ import type { HostData } from '../../../host/data-directory.ts';
 import { tlsFilesOf } from '../../../host/leader.ts';
 import type { HostLook } from '../../../host/look.ts';
 import { lookAtData, lookAtHost, probeLeader } from '../../../host/node/collect.ts';
-import { copyMember, isExactCopy } from '../../../host/node/copy-member.ts';
+import { copyMember, isExactCopy, type CopySums } from '../../../host/node/copy-member.ts';
 import { openRootShell, type HostShell } from '../../../host/node/shell.ts';
 import type { MemberDisk } from '../../../model/disk-facts.ts';
 import type { Access } from '../../../net/access.ts';
 import { certificateOf, parsePem } from '../../../net/certificates.ts';
 import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
-import { UnreachableError } from '../../../net/ssh/ssh.ts';
+import { RefusedError, UnreachableError } from '../../../net/ssh/ssh.ts';
 import { findLogMismatch, isLogIncomplete } from '../../../storage/analysis/start-obstacles.ts';
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
-import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
+import {
+	isAssessed,
+	type Assessed,
+	type Assessment,
+	type HostCertificate,
+	type RecoveryHost,
+} from '../../recovery/assessment.ts';
 import { askMembers, askUnreadHosts, type KnownMember } from './ask-members.ts';
+import { findOpenPeers } from './ask-peer-ports.ts';
+import { withComparedContent } from './compare-copies.ts';
+import { copySqlite } from './copy-sqlite.ts';
 import { readServerTokens } from './server-tokens.ts';
 
 export interface AssessHost {
@@ -44,6 +53,7 @@ export async function assess(
 ): Promise<Assessment[]> {
 	const { signal } = face;
 	const shells = new Map<string, HostShell>();
+	const steady = new Map<string, MemberFiles['hasExactDatabase']>();
 	const assessOne = async (host: RecoveryHost): Promise<Assessment> => {
 		if ('folder' in host) {
 			return { host, certificates: [], ...(await readFolder(host.folder, signal)) };
@@ -56,22 +66,45 @@ export async function assess(
 			const shell = await openRootShell(host.ssh, { secrets: secrets[host.name], signal, sharing });
 			const look = await lookAtHost(shell, host);
 			shells.set(host.name, shell);
+			const { hasExactDatabase, ...member } = await assessMember(shell, look, join(copies, host.name), face);
+			const sqlite = look.state?.datastore === 'sqlite' ? look.state.sqlite : undefined;
+			steady.set(host.name, hasExactDatabase);
 			return {
 				host: { ...host, ssh: shell.host },
 				...(look.state && { tokens: await readServerTokens(shell, look.state) }),
-				...(await assessMember(shell, look, join(copies, host.name), face)),
+				...(sqlite && { sqliteCopy: await copySqlite(shell, sqlite.path, join(copies, host.name)) }),
+				...member,
 			};
 		} catch (error) {
 			signal.throwIfAborted();
 			if (error instanceof ExpectedError) {
-				return { host, unreachable: error.message, responds: !(error instanceof UnreachableError) };
+				return {
+					host,
+					unreachable: error.message,
+					responds: !(error instanceof UnreachableError),
+					...(error instanceof RefusedError && { refuses: true }),
+				};
 			}
 			throw error;
 		}
 	};
-	const assessments = await askMembers(await Promise.all(hosts.map(assessOne)), shells, face.access, signal);
+	const read = await Promise.all(hosts.map(assessOne));
+	const [asked, tried] = await Promise.all([
+		askMembers(read, shells, face.access, signal),
+		findOpenPeers(read, shells, face.access, signal),
+	]);
+	face.progress(t('this machine'), t('comparing the copies'));
+	const compared = await withComparedContent(asked, async name => (await steady.get(name)?.()) ?? false, signal);
+	const assessments = compared.map(each =>
+		isAssessed(each) && tried.length > 0 ? { ...each, openPeers: tried } : each,
+	);
 	return askUnreadHosts(assessments, face.members ?? [], face.access, signal);
 }
+
+type MemberFiles = Omit<Assessed, 'host'> & {
+	/** Whether the database on the host has the same bytes as its copy. */
+	readonly hasExactDatabase: () => Promise<boolean>;
+};
 
 /** Reads the files of the member on one host through a copy in `folder`, and asks it for its leader. */
 export async function assessMember(
@@ -79,16 +112,18 @@ export async function assessMember(
 	look: HostLook,
 	folder: string,
 	face: AssessHost,
-): Promise<Omit<Assessed, 'host'>> {
-	const { isExact, ...files } = await readFiles(shell, look, folder, face);
+): Promise<MemberFiles> {
+	const { sums = new Map<string, string>(), ...files } = await readFiles(shell, look, folder, face);
+	const hasExactDatabase = (): Promise<boolean> =>
+		isExactCopy(shell, new Map([...sums].filter(([path]) => path.endsWith('/snap/db'))));
 	// Checked after the copy, because a cluster with a leader may have written meanwhile.
 	const hasLeader = await probeLeader(shell, look);
-	const { disk, ...assessed } = { look, hasLeader, ...files };
+	const { disk, ...assessed } = { look, hasLeader, hasExactDatabase, ...files };
 	if (disk && hasLeader) {
-		return { ...assessed, disk: asWritten(disk) };
+		return { ...assessed, disk: await asWritten(disk, hasExactDatabase) };
 	}
 	// Each start of a crash loop touches the files. Then the log shows that the damage is not from the copy.
-	if (disk && looksDamaged(disk) && look.loggedFault?.kind !== 'damaged' && !(await isExact?.())) {
+	if (disk && looksDamaged(disk) && look.loggedFault?.kind !== 'damaged' && !(await isExactCopy(shell, sums))) {
 		return {
 			...assessed,
 			unread: t('The files changed while they were copied. Try again, or stop etcd on this host.'),
@@ -98,7 +133,7 @@ export async function assessMember(
 }
 
 type Files = Pick<Assessed, 'certificates' | 'data' | 'disk' | 'unread'> & {
-	readonly isExact?: () => Promise<boolean>;
+	readonly sums?: CopySums;
 };
 
 async function readFiles(
@@ -121,7 +156,7 @@ async function readFiles(
 		const onFile = (path: string) => progress(shell.name, t('copying {0}', path));
 		const sums = await copyMember(shell, { dataDir, walDir }, data.files, folder, onFile);
 		progress(shell.name, t('reading the copy'));
-		return { ...listed, ...(await readCopy(folder, signal)), isExact: () => isExactCopy(shell, sums) };
+		return { ...listed, ...(await readCopy(folder, signal)), sums };
 	} catch (error) {
 		signal.throwIfAborted();
 		if (error instanceof ExpectedError) {
@@ -136,11 +171,18 @@ function looksDamaged(disk: MemberDisk): boolean {
 	return damages.kept.some(({ atEnd, isCut }) => !atEnd || isCut) || unread.length > 0 || isLogIncomplete(disk);
 }
 
-/** Ignores pages that etcd reused during the copy, and a WAL that went on after the database was copied. */
-function asWritten(disk: MemberDisk): MemberDisk {
+/**
+ * Ignores pages that etcd reused during the copy, and a WAL that went on after the database was copied. A database that has not
+ * changed since is damaged or outdated on the host, too.
+ */
+async function asWritten(disk: MemberDisk, hasExactDatabase: () => Promise<boolean>): Promise<MemberDisk> {
 	const mismatch = findLogMismatch(disk);
-	const isTorn = disk.damages.count > 0 || (mismatch !== undefined && mismatch.applied < mismatch.index);
-	return isTorn ? { ...disk, isMixed: true, damages: { count: 0, kept: [] } } : disk;
+	const isOutdated = mismatch !== undefined && mismatch.applied < mismatch.index;
+	const isDamaged = disk.damages.kept.some(({ part }) => part === 'database');
+	if ((isOutdated || isDamaged) && (await hasExactDatabase())) {
+		return disk;
+	}
+	return isOutdated || disk.damages.count > 0 ? { ...disk, isMixed: true, damages: { count: 0, kept: [] } } : disk;
 }
 
 /** A part that cannot be read here may only lack a permission. */

@@ -3,10 +3,11 @@ import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { finish } from '../../../base/node/yielding.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
-import { etcdStore } from '../../../storage/format/etcd-store.ts';
-import { bytesOf, liveKeys, type LiveKey } from '../../../storage/format/live-keys.ts';
+import { keySumsAt, type KeySum } from '../../../storage/format/key-sums.ts';
+import { bytesOf } from '../../../storage/format/live-keys.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
 import { Target } from '../../../storage/inspect/target.ts';
+import { fastChecksum } from '../../../storage/node/digests.ts';
 import { isBookkeeping } from '../../recovery/losses.ts';
 
 /** What a restore changes, for approval. */
@@ -23,16 +24,12 @@ const maxListed = 1000;
 /** Compares a snapshot with a copy of the present data of a member. Leases and events of Kubernetes do not count. */
 export async function compareWithPresent(snapshot: string, copy: string, signal: AbortSignal): Promise<RestoreEffect> {
 	const saved = await readKeys(snapshot, signal);
-	let present: Map<string, LiveKey>;
+	let present: Map<string, KeySum>;
 	try {
 		present = await readKeys(copy, signal);
 	} catch (error) {
 		if (error instanceof ExpectedError) {
-			return {
-				notes: [],
-				losses: [t('Not known: the keys that changed since the snapshot. {0}', error.message)],
-				keys: [],
-			};
+			return unknownEffect(error.message);
 		}
 		throw error;
 	}
@@ -62,8 +59,13 @@ export async function compareWithPresent(snapshot: string, copy: string, signal:
 	};
 }
 
-function differs(saved: LiveKey | undefined, now: LiveKey): boolean {
-	return saved !== undefined && (saved.revision.main !== now.revision.main || saved.valueBytes !== now.valueBytes);
+export function unknownEffect(reason: string): RestoreEffect {
+	return { notes: [], losses: [t('Not known: the keys that changed since the snapshot. {0}', reason)], keys: [] };
+}
+
+/** After another history, the same revision can have another value. */
+function differs(saved: KeySum | undefined, now: KeySum): boolean {
+	return saved !== undefined && (saved.revision !== now.revision || saved.sum !== now.sum);
 }
 
 function undeleteNote(snapshot: string, copy: string): string {
@@ -80,10 +82,11 @@ function undeleteNote(snapshot: string, copy: string): string {
 	});
 }
 
-async function readKeys(path: string, signal: AbortSignal): Promise<Map<string, LiveKey>> {
+async function readKeys(path: string, signal: AbortSignal): Promise<Map<string, KeySum>> {
+	const checksum = await fastChecksum();
 	const target = new Target(path);
 	try {
-		const keys = await target.readDatabase(database => finish(liveKeys(etcdStore(database)), signal));
+		const keys = await target.readKeys(store => finish(keySumsAt(store, Infinity, checksum), signal), signal);
 		const [damage] = target.damages;
 		if (damage) {
 			throw new ExpectedError(damage.message);

@@ -1,5 +1,5 @@
 import type { MemberDisk, UncommittedEntry } from '../../../model/disk-facts.ts';
-import { committedOf } from '../../../storage/analysis/disk-comparison.ts';
+import { committedOf, isOfOtherCluster } from '../../../storage/analysis/disk-comparison.ts';
 import { CommitWindow } from '../../../storage/format/commit-window.ts';
 import type { Database } from '../../../storage/format/database.ts';
 import { changesOf } from '../../../storage/format/stored-keys.ts';
@@ -31,7 +31,7 @@ export function withLostEntries(
 			if (disk && rank && isOfNewCluster(rank)) {
 				return { ...each, writes: await writesIn(disk, signal) };
 			}
-			return kept === undefined || !disk?.log || (committedOf(disk) ?? 0) <= kept
+			return kept === undefined || !disk?.log || (rank && isOfOtherCluster(rank)) || (committedOf(disk) ?? 0) <= kept
 				? each
 				: { ...each, disk: await withEntriesBehind(disk, kept, signal) };
 		}),
@@ -78,7 +78,7 @@ async function withEntriesBehind(disk: MemberDisk, index: number, signal: AbortS
 	return { ...disk, ...(disk.log && { log: { ...disk.log, uncommitted } }) };
 }
 
-async function entriesBehind(path: string, index: number, signal: AbortSignal): Promise<UncommittedEntry[]> {
+export async function entriesBehind(path: string, index: number, signal: AbortSignal): Promise<UncommittedEntry[]> {
 	const target = new Target(path);
 	const window = new CommitWindow();
 	window.commit(index);

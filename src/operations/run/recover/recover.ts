@@ -7,10 +7,11 @@ import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
 import type { Plan } from '../../plan.ts';
-import { isAssessed, type Assessed, type Assessment } from '../../recovery/assessment.ts';
+import { isAssessed, mayHaveLeader, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
 import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
-import { entryLoss } from '../../recovery/losses.ts';
+import { entryLoss, listOwnKeys } from '../../recovery/losses.ts';
+import { OptionsRequired, waysToChoose, waysToDeclareLost } from '../../recovery/options-required.ts';
 import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
 import { undoNotes } from '../../recovery/save-present.ts';
@@ -28,6 +29,7 @@ import { assess, type AssessHost } from './assess.ts';
 import { compareWithPresent } from './changes-since.ts';
 import { clusterIdOf, configuredId } from './cluster-ids.ts';
 import { unappliedWrites, withLostEntries } from './lost-entries.ts';
+import { withKeysSince, withOwnKeys } from './own-keys.ts';
 import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 import { verifiedFile } from './restorable-file.ts';
 import { withSnapshotMembers } from './snapshot-members.ts';
@@ -59,7 +61,8 @@ export async function survey({ hosts, secrets }: HostsFile, face: AssessHost, fo
 	const id = `${new Date(takenAt).toISOString().replace(/[-:]|\..*/g, '')}-recover`;
 	const folders = { copies: join(folder, 'recovery', id), sharing: join(folder, 'ssh') };
 	const seen = await assess(hosts, secrets, folders, face);
-	const assessments = await withLostEntries(seen, decide(seen), face.signal);
+	const first = decide(seen);
+	const assessments = await withOwnKeys(await withLostEntries(seen, first, face.signal), first, face.signal);
 	const decision = decide(assessments);
 	const { identity } = decision.comparison;
 	const saved = (await readCatalogue(folder)).filter(
@@ -96,13 +99,34 @@ export function demandRecovery(seen: Survey, kind?: Way['kind'], resume?: Resume
 		throw new ExpectedError(refusal);
 	}
 	const [first] = seen.decision.ways;
-	if (first && !isRecovery(first) && (first.kind !== 'connect' || kind === undefined)) {
-		const advice = adviceWithQuorum(seen, resume);
-		const isUnfinished = seen.unfinished && advice.length > 0;
-		const verdict = isUnfinished ? [] : [wayInWords(first.kind)];
-		const next = isUnfinished ? 'resume-plan' : (nextSteps[first.kind] ?? 'start-again');
-		throw new ExpectedError([...verdict, ...first.reasons, ...advice].join(' '), { next });
+	const isOverridden =
+		(first?.kind === 'connect' && kind !== undefined) ||
+		(first?.kind === 'choose-source' && seen.decision.ways.some(way => way.kind === kind));
+	if (!first || isRecovery(first) || isOverridden) {
+		return;
 	}
+	const advice = adviceWithQuorum(seen, resume);
+	const isUnfinished = seen.unfinished && advice.length > 0;
+	const lines = [...(isUnfinished ? [] : [wayInWords(first.kind)]), ...first.reasons, ...advice];
+	if (first.kind === 'choose-source') {
+		throw new OptionsRequired(lines.join('\n'), waysToChoose(seen.decision), true);
+	}
+	if (first.kind === 'read-hosts') {
+		throw new OptionsRequired(lines.join(' '), waysToDeclareLost(seen.decision));
+	}
+	const next = isUnfinished ? 'resume-plan' : (nextSteps[first.kind] ?? 'start-again');
+	throw new ExpectedError(lines.join(' '), { next });
+}
+
+/** For a method that the decision does not offer. */
+function refusalOf(decision: Decision, kind: Way['kind'] | undefined): ExpectedError {
+	const { choice, withheld } = decision;
+	if (choice && kind === 'force-new-cluster') {
+		return new OptionsRequired(choice.reasons.join('\n'), waysToChoose(decision), true);
+	}
+	return withheld === undefined
+		? new ExpectedError(t('This recovery method is not available here.'))
+		: new OptionsRequired(withheld, waysToDeclareLost(decision));
 }
 
 /** A member that is down is rarely lost, so even `replace` leads to a diagnosis first. */
@@ -118,7 +142,9 @@ export function adviceWithQuorum(
 	resume: ResumeCommand = ({ id }) => shellCommand(['quorum', 'plan', 'resume', id]),
 ): string[] {
 	const [first] = decision.ways;
-	if (first?.kind !== 'none-needed' && first?.kind !== 'replace') {
+	// An interrupted plan leaves two histories.
+	const isInterrupted = first?.kind === 'choose-source' && unfinished !== undefined && mayHaveLeader(assessments);
+	if (first?.kind !== 'none-needed' && first?.kind !== 'replace' && !isInterrupted) {
 		return [];
 	}
 	if (unfinished) {
@@ -149,7 +175,7 @@ export async function planOf(seen: Survey, choice: PlanChoice, signal: AbortSign
 		.filter(isRecovery)
 		.find(each => each.kind === 'stop-new-cluster' || (kind ?? each.kind) === each.kind);
 	if (!way) {
-		throw new ExpectedError(decision.withheld ?? t('This recovery method is not available here.'));
+		throw refusalOf(decision, kind);
 	}
 	const path = way.kind === 'restore-snapshot' ? (snapshot ?? snapshots[0]?.path) : undefined;
 	return path === undefined ? planOfWay(seen, way, name, {}) : restorePlanOf(seen, way, name, path, {}, signal);
@@ -174,6 +200,7 @@ export async function restorePlanOf(
 	const unapplied = await unappliedWrites(disks, signal);
 	const effect = copy === undefined ? undefined : await compareWithPresent(file.path, copy, signal);
 	const { notes = [], losses = [], keys = [] } = effect ?? {};
+	const others = await Promise.all(conflictingHosts(seen, copy).map(host => withKeysSince(file.path, host, signal)));
 	const shown = {
 		...way,
 		reasons: [
@@ -181,9 +208,15 @@ export async function restorePlanOf(
 			...way.reasons,
 			...(order.deliberate ? undoNotes(seen.assessments, order.deliberate, disks, unapplied) : []),
 		],
-		losses: [...losses, ...way.losses, ...keys, ...unapplied.map(entryLoss)],
+		losses: [...losses, ...way.losses, ...keys, ...listOwnKeys(others), ...unapplied.map(entryLoss)],
 	};
 	return planOfWay(await withSnapshotMembers(seen, file.path, signal), shown, name, { ...order, file });
+}
+
+/** The hosts whose data is in conflict with a copy, so that a comparison with it does not show their keys. */
+function conflictingHosts({ assessments, decision }: Survey, copy: string | undefined): Assessed[] {
+	const { conflicts = [] } = decision.ranking.find(({ rank }) => rank.document === copy)?.rank ?? {};
+	return assessments.filter(isAssessed).filter(({ disk }) => disk && conflicts.includes(disk.document));
 }
 
 /** The hosts with a database of this cluster, best first. */

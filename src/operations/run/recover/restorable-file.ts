@@ -7,7 +7,7 @@ import { t } from '../../../base/localize.ts';
 import { describeOpenJournal } from '../../../storage/analysis/sqlite.ts';
 import { streamFile } from '../../../base/node/read-file.ts';
 import { isSameCluster, type ClusterIdentity } from '../../../storage/analysis/cluster-identity.ts';
-import { authOf, membersOf } from '../../../storage/format/cluster-buckets.ts';
+import { authOf, membersOf, storedAlarms } from '../../../storage/format/cluster-buckets.ts';
 import { finish } from '../../../base/node/yielding.ts';
 import { keyStatistics } from '../../../storage/format/key-statistics.ts';
 import { sqliteDiskOf } from '../../../storage/inspect/sqlite-disk.ts';
@@ -44,6 +44,7 @@ export async function verifiedFile(
 		const trailer = await trailerOf(target, signal);
 		const { entries, ...found } = await readWhole(target, signal);
 		const statistics = await target.readKeys(store => finish(keyStatistics(store), signal), signal);
+		const alarms = await target.readDatabase(async database => [...storedAlarms(database)]);
 		return {
 			...(await sourceOf(opened, target.databasePath, signal)),
 			...tokenHashesOf(statistics),
@@ -53,6 +54,7 @@ export async function verifiedFile(
 			hasTrailer: trailer === 'right',
 			isKubernetes: statistics.groups.has('/registry/namespaces'),
 			members: await target.readDatabase(async database => [...membersOf(database)]),
+			corruptIds: alarms.filter(({ alarm }) => alarm === 'CORRUPT').map(({ memberId }) => memberId),
 			hasAuthentication: await target.readDatabase(async database => authOf(database).enabled),
 			// A database does not contain its cluster ID.
 			isForeign: cluster !== undefined && !isSameCluster({ ...found, clusterId: cluster.clusterId }, cluster),

@@ -4,9 +4,11 @@ import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
 import { restore } from '../../../procedures/restore.ts';
+import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 import type { Plan, Step } from '../../plan.ts';
 import { isAssessed } from '../../recovery/assessment.ts';
 import { restoreWay } from '../../recovery/decide.ts';
+import { OptionsRequired, waysToDeclareLost } from '../../recovery/options-required.ts';
 import { sqlitePlan } from '../../recovery/rancher-plan.ts';
 import { findOnlyServer, serversOf } from '../../recovery/rancher-server.ts';
 import { savePresentSteps } from '../../recovery/save-present.ts';
@@ -14,8 +16,9 @@ import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { whyWithoutEtcd, whyWithoutPlan } from '../../recovery/without-plan.ts';
 import { wrongHostsOf } from '../../recovery/wrong-hosts.ts';
 import { snapshotFolder } from '../maintenance.ts';
+import { compareWithPresent, unknownEffect } from './changes-since.ts';
 import { bestOf, demandRecovery, restorePlanOf, type ResumeCommand, type Survey } from './recover.ts';
-import { restorableFile } from './restorable-file.ts';
+import { verifiedFile } from './restorable-file.ts';
 
 /** The plan that replaces the data of a cluster with a snapshot on purpose, whether it has quorum or not. */
 export async function deliberateRestoreOf(
@@ -38,7 +41,7 @@ export async function deliberateRestoreOf(
 		return ofSqlite;
 	}
 	if (decision.withheld !== undefined) {
-		throw new ExpectedError(decision.withheld, { next: 'start-again' });
+		throw new OptionsRequired(decision.withheld, waysToDeclareLost(decision));
 	}
 	demandOneCluster(seen, resume);
 	const path = join(snapshotFolder({ name, id: decision.comparison.clusterId ?? '' }, folder), `before-${seen.id}.db`);
@@ -74,7 +77,8 @@ async function sqliteRestoreOf(
 	if (!server || server.state.datastore === 'etcd') {
 		return undefined;
 	}
-	const file = await restorableFile(path, undefined, signal);
+	using opened = await openEtcdPath(path, signal);
+	const file = await verifiedFile(opened, undefined, signal);
 	const cluster = { name, id: server.state.hostname, isProduction: false };
 	const plan = file.sqlite
 		? sqlitePlan(server, file, { id, createdAt: takenAt, cluster })
@@ -82,7 +86,12 @@ async function sqliteRestoreOf(
 	if (typeof plan === 'string') {
 		throw new ExpectedError(plan, { next: 'start-again' });
 	}
-	return plan;
+	const { sqliteCopy = { problem: t('Its files were not read.') } } = server.assessed;
+	const { losses, keys } =
+		'path' in sqliteCopy
+			? await compareWithPresent(file.path, sqliteCopy.path, signal)
+			: unknownEffect(sqliteCopy.problem);
+	return plan && { ...plan, losses: [...losses, ...plan.losses, ...keys] };
 }
 
 /** This plan stops members that have a leader, so a wrong entry in the hosts file would break a second cluster. */

@@ -1,9 +1,10 @@
-import { ExpectedError } from '../../../base/errors.ts';
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import { isAssessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision } from '../../recovery/decide.ts';
+import { OptionsRequired, waysToDeclareLost } from '../../recovery/options-required.ts';
 import { isHostOf } from '../../recovery/stored-members.ts';
 import { askMembers } from './ask-members.ts';
+import { findOpenPeers } from './ask-peer-ports.ts';
 
 interface Seen {
 	readonly assessments: readonly Assessment[];
@@ -24,11 +25,15 @@ export async function withSnapshotMembers<T extends Seen>(seen: T, path: string,
 		return seen;
 	}
 	const listed = seen.assessments.map(each => (isAssessed(each) ? { ...each, snapshotMembers } : each));
-	const assessments = await askMembers(listed, new Map(), undefined, signal);
+	const [asked, openPeers] = await Promise.all([
+		askMembers(listed, new Map(), undefined, signal),
+		findOpenPeers(listed, new Map(), undefined, signal),
+	]);
+	const assessments = asked.map(each => (isAssessed(each) ? { ...each, openPeers } : each));
 	const decision = decide(assessments);
 	const [first] = decision.ways;
 	if (first && !isRecovery(first)) {
-		throw new ExpectedError(first.reasons.join(' '));
+		throw new OptionsRequired(first.reasons.join(' '), waysToDeclareLost(decision));
 	}
 	return { ...seen, assessments, decision };
 }

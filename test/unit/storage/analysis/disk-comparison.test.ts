@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { MemberDisk } from '../../../../src/model/disk-facts.ts';
 import { compareDisks } from '../../../../src/storage/analysis/disk-comparison.ts';
 import { databaseOf, diskOf, logOf, membersOf } from '../../../support/disks.ts';
 import { clusterId, ids } from '../../../support/facts.ts';
@@ -39,14 +40,8 @@ describe('comparing the files of several members', () => {
 		const kinds = [removed, learner, withoutLog, corrupt, hole, written].map(disk =>
 			compareDisks([disk]).ranked[0]?.obstacles.map(({ kind }) => kind),
 		);
-		assert.deepEqual(kinds, [
-			['removed'],
-			['not-a-voter'],
-			['no-log'],
-			['corrupt'],
-			['log-incomplete'],
-			['being-written'],
-		]);
+		assert.deepEqual(kinds, [['removed'], ['not-a-voter'], ['no-log'], [], ['log-incomplete'], ['being-written']]);
+		assert.equal(compareDisks([corrupt]).ranked[0]?.onlyAlone?.[0]?.kind, 'corrupt');
 		const { ranked, best } = compareDisks([removed, at(1, 800)]);
 		assert.equal(ranked[0]?.document, '/disks/m1');
 		assert.equal(best?.document, '/disks/m1');
@@ -64,6 +59,37 @@ describe('comparing the files of several members', () => {
 		assert.equal(compareDisks([diskOf(0), diskOf(1)]).hasMajority, true);
 		assert.equal(compareDisks([diskOf(0), diskOf(0)]).hasMajority, false);
 		assert.equal(compareDisks([diskOf(0), diskOf(0)]).twice.length, 1);
+	});
+
+	/** Copies with the same letter have the same data. `-` ends before the difference, and `0` is empty. */
+	function copiesOf(contents: string): MemberDisk[] {
+		const letters = [...contents];
+		return letters.map((own, index) => {
+			const comparisons = letters.map((other, at) => ({
+				document: `/disks/m${at}`,
+				revision: 800,
+				isSame: own === other || /[-0]/.test(own + other),
+			}));
+			const position = { '-': { revision: 750, consistentIndex: 950 }, '0': { revision: 0, compactRevision: -1 } }[own];
+			const log = logOf(own === '-' ? { commitIndex: 950, lastIndex: 950 } : {});
+			return diskOf(index, { database: databaseOf({ comparisons, ...position }), log });
+		});
+	}
+
+	it('takes the copy that the majority agrees with, and leaves a tie to the user', () => {
+		const outcomeOf = (contents: string): string | undefined => {
+			const { best, sides } = compareDisks(copiesOf(contents));
+			return (best?.document ?? sides?.join(' or '))?.replaceAll('/disks/', '');
+		};
+		assert.deepEqual(['abb', 'ab', 'ab-', 'abc', '00a', 'a-'].map(outcomeOf), [
+			'm1',
+			'm0 or m1',
+			'm0 or m1',
+			'm0 or m1 or m2',
+			'm2',
+			'm0',
+		]);
+		assert.equal(compareDisks(copiesOf('abb'), '/disks/m0').best?.document, '/disks/m0');
 	});
 
 	it('excludes members of another cluster', () => {
