@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { splitWords } from '../../src/base/shell/shell-words.ts';
 import { patchMemberData } from '../support/corrupt.ts';
@@ -87,7 +87,7 @@ describe('A recovery keeps each acknowledged key, or names it as a loss', functi
 		return quorum(...splitWords(command).map(({ text }) => text));
 	}
 
-	/** Confirms the manual steps until the plan is completed. Returns all that it has printed. */
+	/** Confirms the manual steps until the plan is completed. Returns all that it has printed, and the full plan. */
 	async function complete(first: Printed): Promise<string> {
 		let last = first;
 		let printed = first.stdout + first.stderr;
@@ -96,7 +96,8 @@ describe('A recovery keeps each acknowledged key, or names it as a loss', functi
 			printed += last.stdout + last.stderr;
 		}
 		assert.equal(last.code, 0, printed);
-		return printed;
+		const [, runbook = ''] = /details: (\S+)/.exec(printed) ?? assert.fail(printed);
+		return printed + readFileSync(runbook, 'utf8');
 	}
 
 	async function missingOf(keys: readonly string[], on = all): Promise<string[]> {

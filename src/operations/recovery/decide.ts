@@ -22,6 +22,7 @@ import {
 	type MemberAnswer,
 } from './assessment.ts';
 import {
+	countOwnKeys,
 	listOwnKeys,
 	lossesOfForce,
 	lossesOfNewClusters,
@@ -293,6 +294,7 @@ function methodsOf(
 				: t('You have named {0} as the source. It has committed up to entry {1}.', best.host, best.rank.committed ?? 0),
 		],
 		losses: [
+			...countOwnKeys(seen),
 			...(comparison.hasMajority ? unreached : []),
 			...otherDatabaseLosses(seen),
 			...(best.rank.onlyAlone?.some(({ kind }) => kind === 'log-cut')

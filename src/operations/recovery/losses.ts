@@ -73,6 +73,13 @@ export function lossesOfNewClusters(hosts: readonly Assessed[]): string[] {
 	]);
 }
 
+/** Comes first, because a summary shows only the first losses. */
+export function countOwnKeys(hosts: readonly Assessed[]): string[] {
+	return hosts.flatMap(({ host, ownKeys }) =>
+		ownKeys?.count ? t('Keys of {0} that the recovered data lacks: {1}.', host.name, ownKeys.count) : [],
+	);
+}
+
 /** The keys of hosts whose data is in conflict with another copy. A key that several of them have is listed once. */
 export function listOwnKeys(hosts: readonly Assessed[]): string[] {
 	const listed = new Set<string>();

@@ -10,7 +10,7 @@ import type { Plan } from '../../plan.ts';
 import { isAssessed, mayHaveLeader, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
 import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
-import { entryLoss, listOwnKeys } from '../../recovery/losses.ts';
+import { countOwnKeys, entryLoss, listOwnKeys } from '../../recovery/losses.ts';
 import { OptionsRequired, waysToChoose, waysToDeclareLost } from '../../recovery/options-required.ts';
 import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
@@ -208,7 +208,14 @@ export async function restorePlanOf(
 			...way.reasons,
 			...(order.deliberate ? undoNotes(seen.assessments, order.deliberate, disks, unapplied) : []),
 		],
-		losses: [...losses, ...way.losses, ...keys, ...listOwnKeys(others), ...unapplied.map(entryLoss)],
+		losses: [
+			...losses,
+			...countOwnKeys(others),
+			...way.losses,
+			...keys,
+			...listOwnKeys(others),
+			...unapplied.map(entryLoss),
+		],
 	};
 	return planOfWay(await withSnapshotMembers(seen, file.path, signal), shown, name, { ...order, file });
 }
