@@ -42,7 +42,9 @@ export default check({
 						diskLabel(disk),
 					),
 					subject: diskSubject(disk),
-					remedy: t('Keep both. Run `quorum recover assess --hosts hosts.json`, which lists the keys of each side.'),
+					remedy: t(
+						'Keep both, and do not start them together. `quorum inspect PATH keys` lists the keys of each side.',
+					),
 				};
 			}
 		}
