@@ -54,7 +54,9 @@ function* hashed({ hashes, statuses }: Pick<Facts, 'hashes' | 'statuses'>): Gene
 	}
 	const endpoints = new Set(tooLarge.map(reply => reply.endpoint));
 	const rest = replies.filter(reply => !endpoints.has(reply.endpoint));
-	return rest.length === 0 && endpoints.size > 0 ? [] : yield* answered(rest, 'hashes');
+	const answers = rest.length === 0 && endpoints.size > 0 ? [] : yield* answered(rest, 'hashes');
+	// A member with two endpoints has one vote.
+	return groupsBy(answers, ({ memberId, endpoint }) => memberId ?? endpoint).flatMap(same => same.slice(0, 1));
 }
 
 function* judge(comparable: readonly Hashed[], all: readonly Hashed[], voters: number): Iterable<Outcome> {

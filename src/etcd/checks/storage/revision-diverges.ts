@@ -1,7 +1,8 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
-import { compared, ofCluster } from '../../analysis/cluster.ts';
-import type { Status } from '../../../model/facts.ts';
+import { compared, currentMembers, ofCluster } from '../../analysis/cluster.ts';
+import type { Member, Status } from '../../../model/facts.ts';
+import { quorumOf } from '../../../model/members.ts';
 import { answersOf, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { unconfirmed } from '../../analysis/unconfirmed.ts';
@@ -26,7 +27,8 @@ export default check({
 	guards: 'data',
 	needs: ['statuses'],
 	helps: ['statusesLater', 'memberLists'],
-	*run({ statuses, statusesLater, memberLists }) {
+	uses: ['linearizableReads'],
+	*run({ statuses, statusesLater, memberLists, linearizableReads = [] }) {
 		const first = yield* compared(statuses, 'statuses', { statuses, memberLists });
 		const later = answersOf(ofCluster(statusesLater, statuses));
 		const ahead = first.find(reply => isAhead(reply.answer, later));
@@ -39,6 +41,25 @@ export default check({
 				),
 				subject: subjectOf(ahead),
 				anchor: etcdFlagAnchor(['data-dir'], ahead),
+			};
+			return;
+		}
+		const leader = later.find(({ answer }) => answer.leaderId === answer.memberId);
+		// After a linearizable read, a leader has applied every write that its cluster had committed.
+		const isCurrent = answersOf(linearizableReads).some(({ endpoint }) => endpoint === leader?.endpoint);
+		const apart = first.find(
+			({ answer }) => answer.leaderId === '0' && answer.revision > (leader?.answer.revision ?? Infinity),
+		);
+		if (leader && isCurrent && apart) {
+			yield {
+				message: t(
+					'{0} has no leader and is at revision {1}, but the cluster is only at revision {2}. It has writes that the other members lack.',
+					labelOf(apart),
+					apart.answer.revision,
+					leader.answer.revision,
+				),
+				subject: subjectOf(apart),
+				anchor: etcdFlagAnchor(['data-dir'], apart),
 			};
 			return;
 		}
@@ -62,6 +83,7 @@ export default check({
 			};
 		} else if (parted.every((reply, index) => isUnchanged(reply.answer, again[index]?.answer))) {
 			const [a, b] = parted;
+			const outvoted = findOutvoted(first, currentMembers({ statuses, memberLists }));
 			yield {
 				message: t(
 					'At raft index {0}, {1} has revision {2} but {3} has revision {4}.',
@@ -71,8 +93,8 @@ export default check({
 					b.memberName ?? b.endpoint,
 					b.answer.revision,
 				),
-				subject: { kind: 'cluster' },
-				anchor: etcdFlagAnchor(['data-dir']),
+				subject: outvoted ? subjectOf(outvoted) : { kind: 'cluster' },
+				anchor: etcdFlagAnchor(['data-dir'], outvoted),
 			};
 		}
 	},
@@ -91,6 +113,19 @@ function isAhead(before: Status, later: readonly Answered<Status>[]): boolean {
 		leader.raftAppliedIndex > before.raftIndex &&
 		leader.revision < before.revision
 	);
+}
+
+/** The only member whose revision differs from that of a majority at the same raft index. */
+function findOutvoted(replies: readonly Answered<Status>[], members: readonly Member[]): Answered<Status> | undefined {
+	const quorum = quorumOf(members.filter(({ isLearner }) => !isLearner).length);
+	const voters = replies.filter(({ answer }) => !answer.isLearner);
+	const groups = Map.groupBy(voters, ({ answer }) => `${answer.raftAppliedIndex} ${answer.revision}`);
+	const [usual] = [...groups.values()].find(group => members.length > 0 && group.length >= quorum) ?? [];
+	const [odd, another] = replies.filter(
+		({ answer }) =>
+			answer.raftAppliedIndex === usual?.answer.raftAppliedIndex && answer.revision !== usual.answer.revision,
+	);
+	return another ? undefined : odd;
 }
 
 function pairsOf<T>(items: readonly T[]): (readonly [T, T])[] {

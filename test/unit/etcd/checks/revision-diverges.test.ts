@@ -28,7 +28,26 @@ describe('etcd/revision-diverges', () => {
 		const finding = onlyFinding(check, factsOf({ statuses: parted, statusesLater: parted }));
 		assert.equal(finding.severity, 'error');
 		assert.match(finding.message, /index.*m0.*revision 1000.*m2.*998/);
-		assert.deepEqual(finding.subject, { kind: 'cluster' });
+		assert.equal(finding.subject.name, 'm2');
+	});
+
+	it('names no member without a majority', () => {
+		const statuses = except(parted, 1, silent(1, 'tcp', 'refused'));
+		assert.deepEqual(onlyFinding(check, factsOf({ statuses, statusesLater: statuses })).subject, { kind: 'cluster' });
+	});
+
+	it('reports a member without a leader that has writes which the working cluster lacks', () => {
+		const apart = (revision: number) =>
+			except(
+				each(i => statusOf(i)),
+				2,
+				answering(2, statusOf(2, { leaderId: '0', raftTerm: 9, raftIndex: 5000, raftAppliedIndex: 5000, revision })),
+			);
+		const facts = { statuses: apart(4000), statusesLater: apart(4000) };
+		assert.match(onlyFinding(check, factsOf(facts)).message, /m2.*has writes that the other members lack/);
+		isQuiet(check, factsOf({ statuses: apart(1000), statusesLater: apart(1000) }));
+		// A leader whose read fails can be the one that was cut off.
+		isQuiet(check, factsOf({ ...facts, linearizableReads: [silent(0, 'deadline', 'late')] }));
 	});
 
 	it('reports a member that is ahead of its leader, also under load', () => {
