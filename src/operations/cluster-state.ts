@@ -2,9 +2,11 @@ import type { Alarm, Member, Status } from '../model/facts.ts';
 import { nodeOfMember } from '../model/members.ts';
 import type { Installation } from '../procedures/installation.ts';
 import { ExpectedError } from '../base/errors.ts';
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
 import { spareVotes, tallyVotes, type Tally } from '../etcd/analysis/quorum.ts';
+import type { Comparison } from './gate/comparison.ts';
 import { tallyInWords } from './tally-in-words.ts';
 
 /** The state of a cluster for which a plan is created. */
@@ -26,6 +28,14 @@ export interface ClusterState {
 	readonly alarms: readonly Alarm[];
 	/** The etcdctl flags for this cluster, without endpoints and secrets. */
 	readonly etcdctlFlags: readonly string[];
+	/** What the checks that guard plans have found. */
+	readonly comparison?: Comparison;
+	/** The member that has the right data, if the user has named one. */
+	readonly sourceId?: string;
+	/** Given endpoints that do not respond and belong to no member. */
+	readonly strayEndpoints?: readonly string[];
+	/** The API server may not reach a new member. */
+	readonly isThroughApiServer?: true;
 	/** Set if the members are reached with etcdctl in their pods. */
 	readonly exec?: { readonly context: string; readonly pods: readonly MemberPod[] };
 }
@@ -52,7 +62,7 @@ export interface MemberState extends Member {
 	readonly silence?: string;
 	/** It was not queried: see `isOutOfReach`. */
 	readonly isOnlyLocal?: true;
-	/** The status names a leader that the member does not reach. */
+	/** The status names a leader that the member does not reach, or that is not the leader of this cluster. */
 	readonly isStale?: boolean;
 	readonly quotaBytes?: number;
 }
@@ -161,14 +171,19 @@ export function assertQuorum(state: ClusterState): void {
 	refuseOnlyLocal(state);
 	const mayBeOutOfReach = liveVoters(state).length > 0 && !voters(state).every(isLive);
 	const sentences = [
+		...(state.comparison?.differences.map(({ message }) => message) ?? []),
 		t('This operation requires quorum.'),
 		tallyInWords(tally(state)),
 		leaderOf(state) ? '' : t('The leader is not among them.'),
 		mayBeOutOfReach
 			? t('A leader is known, so the others may run but be out of reach. Behind a tunnel, give a URL for each member.')
 			: '',
+		forFrontEnd({
+			commandLine: t('If the members cannot be started again, run `quorum recover assess --hosts FILE`.'),
+			editor: '',
+		}),
 	];
-	throw new ExpectedError(sentences.filter(Boolean).join(' '));
+	throw new ExpectedError(sentences.filter(Boolean).join(' '), { next: 'diagnose' });
 }
 
 /** A sentence for each voter that cannot vote. */

@@ -60,6 +60,10 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 			return t('the active space quota is at least {0} on {1}', formatBytes(question.bytes), where);
 		case 'same-data':
 			return t('the data is identical on {0}', where);
+		case 'one-history':
+			return t('the members and their data are the same on {0}', where);
+		case 'certificate-renewed':
+			return t('{0} serves a certificate that does not expire soon', where);
 		case 'no-downgrade':
 			return t('no downgrade is in progress');
 		case 'same-members':

@@ -122,6 +122,13 @@ export class Cluster {
 		return revision;
 	}
 
+	/** A member that has neither joined nor started; it ends with the cluster. */
+	async makeMember(name: string): Promise<Member> {
+		const member = await this.#parts.makeMember(name, this.members.length);
+		this.#parts.members.push(member);
+		return member;
+	}
+
 	/** Adds a member as a learner; by default, also starts it and waits until it responds. */
 	addLearner(options: { name?: string; start?: boolean } = {}): Promise<Learner> {
 		return this.addMember({ ...options, isLearner: true });

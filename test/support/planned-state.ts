@@ -84,9 +84,6 @@ export function afterDemands(state: ClusterState, text: string): ClusterState {
 	return {
 		...state,
 		members: running.filter(({ id }) => !isNamed(/until (\S+) is no longer a learner/g, id)),
-		alarms: state.alarms.filter(
-			({ alarm, memberId }) => alarm !== 'CORRUPT' || !isNamed(/resolve the CORRUPT alarm of (.+?): /g, memberId),
-		),
 	};
 }
 

@@ -3,7 +3,7 @@ import { parseBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import { nameOrId } from '../../operations/cluster-state.ts';
 import { knownAlarms } from '../../operations/known-alarms.ts';
-import { withOperationFlags, type OperationFlags } from './flags.ts';
+import { withOperationFlags, withSourceFlag, type OperationFlags } from './flags.ts';
 import { refuseLocalFile } from './next-step.ts';
 import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
@@ -24,9 +24,13 @@ export function alarmCommand(exit: (code: number) => void): Command {
 		.addOption(new Option('--alarm <kind>', t('alarm to disarm')).choices(['NOSPACE', 'CORRUPT']).default('NOSPACE'))
 		.action(async (member: string | undefined, flags: OperationFlags & { alarm: 'NOSPACE' | 'CORRUPT' }) => {
 			const { disarmPlan } = await import('../../operations/maintenance/alarms.ts');
-			exit(await operate(flags, state => disarmPlan(state, flags.alarm, member)));
+			exit(
+				await operate(flags, state => disarmPlan(state, flags.alarm, member), {
+					comparesData: flags.alarm === 'CORRUPT',
+				}),
+			);
 		});
-	withOperationFlags(command.command('resolve'))
+	withSourceFlag(withOperationFlags(command.command('resolve')))
 		.description(t('Resolve a NOSPACE alarm: snapshot, compact, defragment, raise the quota, disarm'))
 		.option('--quota <size>', t('new space quota, for example 8GiB (default: unchanged)'), bytes)
 		.option('--manifests <path>', t('file or folder with the configuration of the cluster; can be repeated'), list, [])

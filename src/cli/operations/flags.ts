@@ -13,6 +13,12 @@ export interface OperationFlags extends ConnectionFlags {
 	readonly kubeconfig?: string;
 	readonly context?: string;
 	readonly route?: 'exec' | 'direct';
+	readonly from?: string;
+}
+
+/** For a plan that keeps one copy of the data, and gives up another. */
+export function withSourceFlag(command: Command): Command {
+	return command.option('--from <member>', t('member that has the right data, if no majority decides that'));
 }
 
 /** Options of every command that can change a cluster. */

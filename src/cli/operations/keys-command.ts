@@ -11,7 +11,7 @@ import { notify, print, printLines, revealOf } from '../print.ts';
 import { enterOf } from '../enter.ts';
 import { terminalHost } from '../terminal.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { operate } from './operate.ts';
+import { operate, reportDifferences, type Entered } from './operate.ts';
 
 const words = async () => ({
 	...(await import('../../keys/live-keys-in-words.ts')),
@@ -23,22 +23,22 @@ export function keysCommand(exit: (code: number) => void): Command {
 	withConnectionFlags(command.command('list [prefix]'))
 		.description(t('List folders with their number of keys, and keys, directly below a prefix'))
 		.action(async (prefix: string | undefined, flags: ConnectionFlags) => {
-			await withKeys(flags, keys => list(keys, prefix ?? ''));
-			exit(0);
+			const { code } = await readKeys(flags, keys => list(keys, prefix ?? ''));
+			exit(code);
 		});
 	withConnectionFlags(command.command('get <key>'))
 		.description(t('Show the decoded value of a key'))
 		.option('--reveal', t('show the values of secrets'))
 		.action(async (key: string, flags: ConnectionFlags & { readonly reveal?: boolean }) => {
 			const { valueInWords } = await words();
-			const found = await withKeys(flags, keys => keys.value(Buffer.from(key)));
+			const { result: found, code } = await readKeys(flags, keys => keys.value(Buffer.from(key)));
 			if (!found) {
 				throw new ExpectedError(t('There is no key {0}.', key));
 			}
 			const { about, text, isHidden } = valueInWords(found, revealOf(flags));
 			notify(...about, ...(isHidden ? [t('Secrets are hidden. Use --reveal to show them.')] : []));
 			await print(text.endsWith('\n') || text === '' ? text : `${text}\n`);
-			exit(0);
+			exit(code);
 		});
 	withConnectionFlags(command.command('watch <key>'))
 		.description(t('Print each change of a key until Ctrl-C, with the fields that changed'))
@@ -76,10 +76,27 @@ function withChangeFlags(command: Command): Command {
 	);
 }
 
+/** Reads from one member, and says if the endpoints are not one cluster. */
+async function readKeys<T>(
+	flags: ConnectionFlags,
+	work: (keys: LiveKeys) => Promise<T>,
+): Promise<{ readonly result: T; readonly code: number }> {
+	const entered = await enterOf(flags);
+	const [result, code] = await Promise.all([withKeysOf(entered, flags.timeout, work), reportDifferences(entered)]);
+	return { result, code };
+}
+
 export async function withKeys<T>(flags: ConnectionFlags, work: (keys: LiveKeys) => Promise<T>): Promise<T> {
+	return withKeysOf(await enterOf(flags), flags.timeout, work);
+}
+
+async function withKeysOf<T>(
+	{ connection, secrets }: Entered,
+	timeoutMs: number,
+	work: (keys: LiveKeys) => Promise<T>,
+): Promise<T> {
 	const { LiveKeys } = await import('../../keys/live-keys.ts');
-	const { connection, secrets } = await enterOf(flags);
-	const keys = await LiveKeys.open(connection, secrets, flags.timeout);
+	const keys = await LiveKeys.open(connection, secrets, timeoutMs);
 	try {
 		return await work(keys);
 	} finally {
@@ -132,6 +149,8 @@ function operateOnKeys(
 		if (state.exec) {
 			throw new CertificateRequired(t('Quorum does not change keys with etcdctl in the pods. No changes were made.'));
 		}
+		// The member that responds may lack the keys, which would be the wrong reason to refuse.
+		(await import('../../operations/gate/gate.ts')).passGate(state, 'keys');
 		return withKeys(flags, keys => createPlan(state, keys, { areApiServersStopped: apiServersStopped }));
 	});
 }

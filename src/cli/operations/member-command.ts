@@ -9,7 +9,7 @@ import {
 	type ClusterState,
 	type MemberState,
 } from '../../operations/cluster-state.ts';
-import { withOperationFlags, type OperationFlags } from './flags.ts';
+import { withOperationFlags, withSourceFlag, type OperationFlags } from './flags.ts';
 import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
 
@@ -26,7 +26,7 @@ export function memberCommand(exit: (code: number) => void): Command {
 	withOperationFlags(command.command('list'))
 		.description(t('List all members and their status'))
 		.action(async (flags: OperationFlags) => exit(await printMembers(flags)));
-	withOperationFlags(command.command('add <name> <peer-url>'))
+	withSourceFlag(withOperationFlags(command.command('add <name> <peer-url>')))
 		.description(t('Add a member as a learner and promote it when it has caught up'))
 		.action(async (name: string, peerUrl: string, flags: OperationFlags) => {
 			const { addMemberPlan } = await plans();
@@ -42,15 +42,15 @@ export function memberCommand(exit: (code: number) => void): Command {
 		.description(t('Change the peer URLs of a member'))
 		.action(async (member: string, peerUrls: readonly string[], flags: OperationFlags) => {
 			const { updateMemberPlan } = await plans();
-			exit(await operate(flags, state => updateMemberPlan(state, member, peerUrls)));
+			exit(await operate(flags, state => updateMemberPlan(state, member, peerUrls), { comparesData: false }));
 		});
-	withOperationFlags(command.command('remove <member>'))
+	withSourceFlag(withOperationFlags(command.command('remove <member>')))
 		.description(t('Remove a member, after showing the effect on the quorum'))
 		.action(async (member: string, flags: OperationFlags) => {
 			const { removeMemberPlan } = await plans();
 			exit(await operate(flags, state => removeMemberPlan(state, member)));
 		});
-	withOperationFlags(command.command('replace <member>'))
+	withSourceFlag(withOperationFlags(command.command('replace <member>')))
 		.description(t('Replace a failed member in a single plan'))
 		.option('--name <name>', t('name of the new member (default: the old name)'))
 		.option('--peer-url <url>', t('peer URL of the new member (default: the old URL)'))
@@ -72,11 +72,12 @@ async function replace(member: string, { name, peerUrl, output, ...flags }: Repl
 	);
 }
 
-/** 1 if a member does not respond that this machine can reach. */
+/** 1 if the members differ, or if one does not respond that this machine can reach. */
 async function printMembers(flags: OperationFlags): Promise<number> {
 	const state = await queryState(flags);
 	await printLines(state.members.map(member => rowOf(state, member)));
-	return state.members.every(member => isLive(member) || isOutOfReach(member)) ? 0 : 1;
+	const isOne = (state.comparison?.differences ?? []).length === 0;
+	return isOne && state.members.every(member => isLive(member) || isOutOfReach(member)) ? 0 : 1;
 }
 
 function rowOf(state: ClusterState, member: MemberState): string {

@@ -5,6 +5,7 @@ import { t } from '../../base/localize.ts';
 import { actionLines } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
+import type { Difference } from '../../operations/gate/comparison.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
@@ -24,14 +25,36 @@ export type Entered = Awaited<ReturnType<typeof enterOf>>;
 export async function operate(
 	given: OperationFlags,
 	planOf: (state: ClusterState, flags: OperationFlags) => Plan | Promise<Plan>,
+	{ comparesData = true } = {},
 ): Promise<number> {
+	const gate = await import('../../operations/gate/gate.ts');
+	const sources = await import('../../operations/gate/source.ts');
 	try {
 		const flags = await withSource(given);
 		const entered = await enterOf(flags);
-		return await runPlan(await planOf(await lookAt(entered, flags), flags), runnerOf(entered, flags), flags);
+		const state = sources.withSource(await lookAt(entered, flags, comparesData), flags.from);
+		return await runPlan(await planOf(state, flags), runnerOf(entered, flags), flags);
 	} catch (error) {
+		if (error instanceof gate.GateRefusal) {
+			const commands = error.way.commands.map(words => `  ${commandAfterRefusal(words, given)}`);
+			throw new ExpectedError([error.message, error.way.text, ...commands].join('\n'));
+		}
 		return withNextStep(error);
 	}
+}
+
+/** Without `--yes`: the user has approved another plan, if any. */
+function commandAfterRefusal(
+	words: readonly string[],
+	{ yes: _yes, cluster: _cluster, ...flags }: OperationFlags,
+): string {
+	const { endpoints: _endpoints, discoverySrv: _srv, ...withoutEndpoints } = flags;
+	const access = words.includes('--endpoints') ? withoutEndpoints : flags;
+	return localCommand([
+		'quorum',
+		...words,
+		...resumedOptions({ ...access, ...(words[0] !== 'snapshot' && { unlock: true }) }),
+	]);
 }
 
 /** `operate` for a plan that runs on hosts, where the cluster may not respond. */
@@ -170,6 +193,7 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 			if (end.freedBytes !== undefined) {
 				notify(freedInWords(end.freedBytes));
 			}
+			await offerUndo(plan, flags);
 			await printStepsAfter(plan);
 			return 0;
 		case 'refused':
@@ -190,24 +214,58 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 	}
 }
 
-function newPlanAdvice({ createdBy, cluster }: Plan, { hosts: _, ...flags }: ResumeFlags): string {
-	if (!createdBy) {
-		return t('To continue, create a new plan with the command that created this one.');
+async function offerUndo(plan: Plan, flags: ResumeFlags): Promise<void> {
+	const { findKeyCall } = await import('../../operations/keys/undo-plan.ts');
+	if (findKeyCall(plan)) {
+		notify(t('To undo, run: {0}', commandAfterPlan(['keys', 'undo', plan.id], plan, flags)));
 	}
+}
+
+function newPlanAdvice(plan: Plan, flags: ResumeFlags): string {
+	return plan.createdBy
+		? t('To continue with a new plan, run: {0}', commandAfterPlan(plan.createdBy, plan, flags))
+		: t('To continue, create a new plan with the command that created this one.');
+}
+
+function commandAfterPlan(words: readonly string[], { cluster }: Plan, { hosts: _, ...flags }: ResumeFlags): string {
 	// A resumed plan finds its connection by itself.
 	const connection = flags.connection ?? (cluster.name === '' ? undefined : cluster.name);
-	const options = resumedOptions({ ...flags, ...(connection !== undefined && { connection }) });
-	return t('To continue with a new plan, run: {0}', localCommand(['quorum', ...createdBy, ...options]));
+	return localCommand([
+		'quorum',
+		...words,
+		...resumedOptions({ ...flags, ...(connection !== undefined && { connection }) }),
+	]);
 }
 
-/** The current state of the cluster, from read-only calls. */
+/** The current state of the cluster, from read-only calls. Says if its members differ. */
 export async function queryState(flags: OperationFlags): Promise<ClusterState> {
-	return enterOf(flags)
-		.then(entered => lookAt(entered, flags))
+	const state = await enterOf(flags)
+		.then(entered => lookAt(entered, flags, false))
 		.catch(withNextStep);
+	notifyDifferences(state.comparison?.differences ?? []);
+	return state;
 }
 
-async function lookAt({ connection, secrets }: Entered, { timeout, route }: OperationFlags): Promise<ClusterState> {
+/** For a command that has read from one member. Returns its exit code. */
+export async function reportDifferences({ connection, secrets }: Entered): Promise<number> {
+	const { findDifferences } = await import('../../operations/run/cluster-state.ts');
+	const differences = await findDifferences(connection, secrets);
+	notifyDifferences(differences);
+	return differences.length === 0 ? 0 : 1;
+}
+
+function notifyDifferences(differences: readonly Difference[]): void {
+	if (differences.length > 0) {
+		const advice = t('The result depends on the member that responds. Run `quorum diagnose`.');
+		notify(...differences.map(({ message }) => message), advice);
+	}
+}
+
+async function lookAt(
+	{ connection, secrets }: Entered,
+	{ timeout, route }: OperationFlags,
+	comparesData: boolean,
+): Promise<ClusterState> {
 	if (route === 'exec' && !connection.usesExec) {
 		throw new ExpectedError(t('--route exec requires --kubeconfig or --context.'));
 	}
@@ -217,7 +275,7 @@ async function lookAt({ connection, secrets }: Entered, { timeout, route }: Oper
 	const { readClusterState } = await import('../../operations/run/cluster-state.ts');
 	const host = terminalHost();
 	try {
-		return await readClusterState(connection, secrets, timeout, host.signal);
+		return await readClusterState(connection, secrets, timeout, host.signal, { comparesData, tell: notify });
 	} finally {
 		host.done();
 	}

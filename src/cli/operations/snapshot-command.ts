@@ -13,6 +13,7 @@ import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { refuseLocalFile } from './next-step.ts';
 import { operate, operateOnHosts, resumeWith } from './operate.ts';
 import { hostsOptions, openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
+import { withWayForward } from './way-forward.ts';
 import { notify, print, printLines } from '../print.ts';
 import { terminalHost } from '../terminal.ts';
 
@@ -28,7 +29,10 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 		.description(t('Save a snapshot, verify it and add it to the snapshot catalog'))
 		.argument('[file]', t('path of the snapshot file (default: a new file in your snapshot folder)'))
 		.option('--output <file>', t('same as the file argument'))
-		.option('--member <member>', t('member to take the snapshot from (default: a follower)'))
+		.option(
+			'--member <member>',
+			t('member to take the snapshot from (default: a follower with the data of the majority)'),
+		)
 		.option(
 			'--keep <number>',
 			t('number of verified snapshots to keep in the folder of the new one; older ones are deleted'),
@@ -101,12 +105,14 @@ async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
 	await restorableFile(snapshot, undefined, signal);
 	const choice = { snapshot, name: opened.entered.connection.name, resume: resumeWith(flags) };
 	const seen = await surveyHosts(opened);
-	const plan = await deliberateRestoreOf(seen, choice, signal);
+	const createdBy = ['snapshot', 'restore', resolve(snapshot), ...hostsOptions(flags)];
+	const plan = await deliberateRestoreOf(seen, choice, signal).catch((error: unknown) => {
+		throw withWayForward(error, createdBy, flags);
+	});
 	if (seen.unfinished) {
 		const { adviceWithQuorum } = await import('../../operations/run/recover/recover.ts');
 		notify(...adviceWithQuorum(seen, choice.resume));
 	}
-	const createdBy = ['snapshot', 'restore', resolve(snapshot), ...hostsOptions(flags)];
 	return operateOnHosts(flags, { ...plan, createdBy }, opened.entered, opened.file);
 }
 
@@ -125,11 +131,12 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 	if (file !== undefined && !flags.dryRun) {
 		await refuseExisting(file);
 	}
-	const { snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
+	const { findSnapshotWarning, snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
 	const { newSnapshotPath, snapshotFolder } = await import('../../operations/run/maintenance.ts');
-	return operate(flags, state => {
+	let warning: string | undefined;
+	const code = await operate(flags, state => {
 		refuseLocalFile(state, file, keep);
-		return snapshotPlan(state, {
+		const plan = snapshotPlan(state, {
 			// The plan can be resumed in another working directory.
 			path: resolve(file ?? newSnapshotPath(state)),
 			...(member !== undefined && { member }),
@@ -137,7 +144,14 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 				retention: { folder: file === undefined ? snapshotFolder(state) : dirname(resolve(file)), keep },
 			}),
 		});
+		warning = findSnapshotWarning(state, member, keep !== undefined);
+		return plan;
 	});
+	if (code !== 0 || flags.dryRun || warning === undefined) {
+		return code;
+	}
+	notify(warning, t('To find the cause, run `quorum diagnose` with the endpoints of all members.'));
+	return 1;
 }
 
 async function rehearseSnapshot(file: string, flags: { readonly programs?: string }): Promise<number> {
@@ -174,7 +188,15 @@ async function printSnapshots(format: 'text' | 'json'): Promise<number> {
 					snapshot.path,
 				].join('  '),
 	);
-	await printLines(lines);
+	const { listNodeSnapshots } = await import('../../operations/run/node-snapshots.ts');
+	const onNodes = await listNodeSnapshots(now, notify);
+	if (format === 'json') {
+		// Scripts take each row for a verified file on this machine.
+		await printLines(lines);
+		notify(...onNodes);
+	} else {
+		await printLines([...lines, ...onNodes]);
+	}
 	if (unreadable.length > 0) {
 		notify(...unreadable);
 		return 2;
@@ -189,6 +211,7 @@ function rehearsalInWords({ rehearsed }: Pick<SnapshotRecord, 'rehearsed'>): str
 function stateInWords(state: Catalogued['state']): string {
 	return {
 		good: t('good'),
+		doubtful: t('not confirmed by a majority'),
 		missing: t('file is missing'),
 		changed: t('changed since it was verified'),
 		foreign: t('contains another cluster'),

@@ -10,7 +10,7 @@ export function findOtherLearners<M extends Member>(members: readonly M[], excep
 	return members.filter(({ id, isLearner }) => isLearner && id !== exceptId);
 }
 
-/** No plan takes its snapshot from such a member. */
+/** A corrupt leader raises the alarm for intact members, so hashes count for more. */
 export function hasCorruptAlarm(alarms: readonly Alarm[], id: string): boolean {
 	return alarms.some(({ alarm, memberId }) => alarm === 'CORRUPT' && memberId === id);
 }
@@ -26,34 +26,29 @@ export function haveCorruptAlarms(
 
 export interface PlanNeeds {
 	/** `all`: other than the member of the plan. etcd adds no member, and no plan blocks one, while a voter is missing. */
-	readonly voters: 'all' | 'quorum' | 'quorum-after-removal' | 'quorum-while-interrupted' | 'none';
+	readonly voters: 'all' | 'quorum' | 'quorum-after-removal' | 'quorum-while-interrupted';
 	readonly addsLearner?: true;
-	readonly savesSnapshot?: true;
 }
 
 /** By the first words of the command. */
 export const planNeeds: Readonly<Record<string, PlanNeeds>> = {
 	'alarm disarm': { voters: 'quorum' },
-	'alarm resolve': { voters: 'all', savesSnapshot: true },
+	'alarm resolve': { voters: 'all' },
 	compact: { voters: 'quorum' },
 	defrag: { voters: 'all' },
 	'downgrade cancel': { voters: 'quorum' },
 	'member add': { voters: 'all', addsLearner: true },
 	'member promote': { voters: 'quorum' },
 	'member remove': { voters: 'quorum-after-removal' },
-	'member replace': { voters: 'all', addsLearner: true, savesSnapshot: true },
+	'member replace': { voters: 'all', addsLearner: true },
 	'member update': { voters: 'quorum-while-interrupted' },
 	'move-leader': { voters: 'quorum' },
-	'snapshot save': { voters: 'none', savesSnapshot: true },
 };
 
 /** The voters whose absence makes the plan refuse. `memberId` is the member that it changes. */
 export function findAwaitedVoters({ voters: need }: PlanNeeds, tally: Tally, memberId = ''): Member[] {
 	const missing = tally.voters.filter(voter => !tally.voting.includes(voter));
 	const others = missing.filter(({ id }) => id !== memberId);
-	if (need === 'none') {
-		return [];
-	}
 	if (spareVotes(tally) < 0) {
 		return others.length > 0 ? others : missing;
 	}

@@ -194,7 +194,7 @@ async function isDenied(read: () => Promise<void>): Promise<boolean> {
  * Whether members report different leaders or terms, no leader, a backlog, a lag, a higher index than their leader, or
  * different revisions at one index. Each can be temporary, so a second sample is taken after 500 ms.
  */
-function needsSecondLook(replies: readonly Reply<Status>[]): boolean {
+export function needsSecondLook(replies: readonly Reply<Status>[]): boolean {
 	const seen = answersOf(replies).map(({ answer }) => answer);
 	const leader = seen.find(status => status.leaderId === status.memberId);
 	const indexes = seen.map(status => status.raftAppliedIndex);

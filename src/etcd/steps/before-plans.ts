@@ -2,10 +2,10 @@ import { t } from '../../base/localize.ts';
 import { manual, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { currentMembers } from '../analysis/cluster.ts';
-import { findAwaitedVoters, findOtherLearners, haveCorruptAlarms, planNeeds } from '../analysis/plan-needs.ts';
+import { findAwaitedVoters, findOtherLearners, planNeeds } from '../analysis/plan-needs.ts';
 import { votersOf } from '../analysis/quorum.ts';
 import { listedMember } from '../analysis/votes.ts';
-import { names, respondingVoters } from './steps.ts';
+import { names } from './steps.ts';
 
 type Known = Pick<Facts, 'statuses' | 'memberLists'> & Partial<Facts>;
 
@@ -79,7 +79,6 @@ function findFirstSteps(
 	const tally = { voters, voting: voters.filter(({ id }) => !missing.has(id)) };
 	const awaited = findAwaitedVoters(needs, tally, memberId).map(listedMember);
 	const learners = needs.addsLearner ? findOtherLearners(members, memberId).map(listedMember) : [];
-	const sources = respondingVoters(facts).filter(({ id }) => id !== memberId);
 	const steps: Step[] = [];
 	if (awaited.length > 0) {
 		const text = t('First make sure that these voters run and have joined the cluster: {0}.', names(awaited));
@@ -87,11 +86,6 @@ function findFirstSteps(
 	}
 	for (const { name } of learners) {
 		steps.push(manual(t('First wait until {0} is no longer a learner: etcd allows only one.', name)));
-	}
-	if (needs.savesSnapshot && haveCorruptAlarms(sources, facts) && !words.includes('--member')) {
-		steps.push(
-			manual(t('First resolve the CORRUPT alarm of {0}: no plan takes its snapshot from there.', names(sources))),
-		);
 	}
 	return steps;
 }

@@ -10,9 +10,12 @@ import {
 	liveVoters,
 	memberNamed,
 	nameOrId,
+	voters,
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
+import { passGate } from '../gate/gate.ts';
+import { findMajority, membersOf } from '../gate/source.ts';
 import { knownAlarms } from '../known-alarms.ts';
 import type { Plan, Step } from '../plan.ts';
 import { stillSaved } from '../premises.ts';
@@ -32,20 +35,26 @@ export function disarmPlan(state: ClusterState, alarm: Alarm['alarm'], wanted?: 
 	if (raised.length === 0) {
 		throw new ExpectedError(t('Alarm {0} is not active.', alarm));
 	}
-	return planFor(state, 'disarm', {
+	const majority = findMajority(state);
+	const isAllSame =
+		majority !== undefined &&
+		voters(state).every(voter => membersOf(state, majority).some(({ id }) => id === voter.id));
+	// Clients can read and write again afterward, so the CORRUPT alarm stays until the members agree.
+	return planFor(state, alarm === 'CORRUPT' ? 'disarm-corrupt' : 'disarm', {
 		title: t('Disarm the {0} alarm', alarm),
 		notes: [
 			...(alarm === 'NOSPACE'
 				? [t('A member that is still over its quota raises the alarm again at the next write. Free space first.')]
 				: []),
+			...(alarm === 'CORRUPT' && isAllSame ? [t('All voters have the same data now.')] : []),
 			...othersNote(state, raised),
 		],
 		steps: disarmSteps(state, raised),
 		losses:
-			alarm === 'CORRUPT'
+			alarm === 'CORRUPT' && !isAllSame
 				? [
 						t(
-							'This alarm means that the data of a member differs. If you disarm it, clients can read wrong data. Replace that member first.',
+							'This alarm means that the data of a member differs, and Quorum could not compare all members. If you disarm it, clients can read wrong data.',
 						),
 					]
 				: [],
@@ -79,6 +88,11 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 		throw new ExpectedError(t('Alarm {0} is not active.', 'NOSPACE'));
 	}
 	const { quotaBytes } = options;
+	passGate(state, 'nospace', [
+		'alarm',
+		'resolve',
+		...(quotaBytes === undefined ? [] : ['--quota', String(quotaBytes)]),
+	]);
 	const members = membersToDefragment(state, []);
 	const revision = mustCompact(state) ? newestRevision(state) : undefined;
 	if (quotaBytes !== undefined) {

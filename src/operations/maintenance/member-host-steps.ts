@@ -91,6 +91,35 @@ export function startStep(state: ClusterState, name: string, peerUrl: string, ot
 	};
 }
 
+/**
+ * etcd promotes a learner that had caught up once, also if its disk hangs now. Through an API server, Quorum may not reach the
+ * learner, and then only the user can see that it works.
+ */
+export function checkLearnerSteps(state: ClusterState, name: string, peerUrl: string): Step[] {
+	if (!state.isThroughApiServer) {
+		return [];
+	}
+	return [
+		{
+			id: 'check-learner',
+			title: t('Check that {0} applies new entries', name),
+			action: {
+				kind: 'manual',
+				instructions: [
+					t('Quorum cannot read the progress of {0}. If it hangs, promoting it can cost the quorum.', name),
+					t(
+						'On its node, run `etcdctl endpoint status --write-out=table` twice with its client URL and certificates. Continue only if RAFT APPLIED INDEX grows.',
+					),
+				],
+			},
+			command: '',
+			doneWhen: clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: readyRatio, isRead: true }),
+			canRepeat: true,
+			timeoutMs: callMs,
+		},
+	];
+}
+
 /** The other installations add their members by themselves. */
 function startInstructions(installation: Installation, name: string): string[] {
 	switch (installation.kind) {

@@ -15,16 +15,20 @@ import {
 	nameOrId,
 	silenceInWords,
 	tally,
+	voters,
 	type ClusterState,
 	type LiveMember,
 	type MemberState,
 } from '../cluster-state.ts';
 import { etcdctl, operands, promoteByUrl } from '../etcdctl.ts';
+import { assertMayDiscard, passGate, type Words } from '../gate/gate.ts';
+import { describeLoss } from '../gate/gate-words.ts';
+import { findSources } from '../gate/source.ts';
 import type { Plan, Premise, Step } from '../plan.ts';
 import { stillSaved } from '../premises.ts';
 import { tallyInWords, toleranceInWords } from '../tally-in-words.ts';
 import { assertMayAdd, assertMayRemove, findManager, findWayBack, refuseReplacing } from './by-installation.ts';
-import { moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
+import { checkLearnerSteps, moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
 import { moveLeaderStep } from './move-leader.ts';
 import {
 	callMs,
@@ -38,6 +42,7 @@ import {
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 export function addMemberPlan(state: ClusterState, name: string, peerUrl: string): Plan {
+	passGate(state, 'member-add');
 	assertQuorum(state);
 	assertMayAdd(state);
 	demandPeerUrl(peerUrl);
@@ -48,6 +53,7 @@ export function addMemberPlan(state: ClusterState, name: string, peerUrl: string
 			t('{0} is already a member, with peer URL {1}.', nameWithId(known), known.peerUrls.join(', ')),
 		);
 	}
+	assertMayDiscard(state, undefined, ['member', 'add', name, peerUrl]);
 	const now = tally(state);
 	const after = afterPromotion(now, newMember(name, peerUrl));
 	return planFor(state, 'member-add', {
@@ -60,8 +66,16 @@ export function addMemberPlan(state: ClusterState, name: string, peerUrl: string
 				? [t('An even number of voters tolerates no more failures than one voter fewer.')]
 				: []),
 		],
-		steps: addSteps(state, name, peerUrl, state.members),
-		losses: [],
+		steps: [...leadSteps(state, undefined), ...addSteps(state, name, peerUrl, state.members)],
+		losses:
+			voters(state).length === 1 && state.strayEndpoints?.length
+				? [
+						t(
+							'If the host of {0} has the data of a former member, writes that only it has are not in the cluster. Keep that directory.',
+							name,
+						),
+					]
+				: [],
 	});
 }
 
@@ -70,6 +84,7 @@ function newMember(name: string, peerUrl: string): Member {
 }
 
 export function promotePlan(state: ClusterState, wanted: string): Plan {
+	passGate(state, 'member-promote');
 	assertQuorum(state);
 	const member = memberNamed(state, wanted);
 	if (!member.isLearner) {
@@ -86,7 +101,7 @@ export function promotePlan(state: ClusterState, wanted: string): Plan {
 				toleranceInWords(afterPromotion(tally(state), member)),
 			),
 		],
-		steps: [promoteStep(state, nameOrId(member), member.peerUrls[0] ?? '', member.id)],
+		steps: promoteSteps(state, nameOrId(member), member.peerUrls[0] ?? '', member.id),
 		losses: [],
 	});
 }
@@ -159,8 +174,11 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 
 export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 	const member = memberNamed(state, wanted);
+	const command = ['member', 'remove', wanted];
+	passGate(state, 'member-remove', command, member);
 	const steps = removeSteps(state, member);
 	assertMayRemove(state, member);
+	assertMayDiscard(state, member, command);
 	const wayBack = findWayBack(state, member);
 	return planFor(state, 'member-remove', {
 		title: t('Remove member {0}', nameOrId(member)),
@@ -170,6 +188,7 @@ export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 		],
 		steps,
 		losses: [
+			...describeLoss(state, member),
 			wayBack === undefined
 				? t(
 						'{0} cannot rejoin with its data. Move its data directory aside before you start a member there.',
@@ -181,13 +200,16 @@ export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 }
 
 /** Where the installation replaces members, throws its procedure, but only if the cluster keeps its quorum during it. */
-export function assertMayReplace(state: ClusterState, member: MemberState): void {
+export function assertMayReplace(state: ClusterState, member: MemberState, options: Words = []): void {
+	const command = ['member', 'replace', nameOrId(member), ...options];
+	passGate(state, 'member-replace', command, member);
+	assertQuorum(state);
+	assertMayDiscard(state, member, command);
 	const manager = findManager(state);
 	if (manager) {
-		assertQuorum(state);
 		// The procedures stop the member before they remove it.
 		refuseLosingQuorum(state, member, whileInterrupted(tally(state), member.id));
-		refuseReplacing(state, manager, member, memberToAsk(without(state, member), undefined));
+		refuseReplacing(state, manager, member, memberToAsk(state, undefined, member));
 	}
 }
 
@@ -202,7 +224,10 @@ export interface ReplaceOptions {
 /** Replaces a failed member: saves a snapshot, removes the member, adds a learner, and promotes it. */
 export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions): Plan {
 	const member = memberNamed(state, options.member);
-	assertMayReplace(state, member);
+	assertMayReplace(state, member, [
+		...(options.name === undefined ? [] : ['--name', options.name]),
+		...(options.peerUrl === undefined ? [] : ['--peer-url', options.peerUrl]),
+	]);
 	const name = options.name ?? member.name;
 	const peerUrl = options.peerUrl ?? member.peerUrls[0] ?? '';
 	demandPeerUrl(peerUrl);
@@ -220,7 +245,7 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 		);
 	}
 	const between = afterRemoval(tally(state), member.id);
-	const saving = snapshotSteps(state, memberToAsk(without(state, member), undefined), options.snapshotPath);
+	const saving = snapshotSteps(state, memberToAsk(state, undefined, member), options.snapshotPath);
 	return planFor(state, 'member-replace', {
 		title: t('Replace member {0}', nameOrId(member)),
 		notes: [
@@ -242,6 +267,7 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 			...addSteps(without(state, member), name, peerUrl, others),
 		],
 		losses: [
+			...describeLoss(state, member),
 			t(
 				'The data directory of {0} is moved aside. If the other members lost data before, only that directory has it: keep it.',
 				nameOrId(member),
@@ -295,9 +321,18 @@ function removeSteps(state: ClusterState, member: MemberState, saved: readonly P
 		canRepeat: false,
 		timeoutMs: settleMs,
 	};
+	return [...leadSteps(state, member), step];
+}
+
+/** The leader must stay, and must have the right data, because a new member gets a copy of it. */
+function leadSteps(state: ClusterState, leaving: MemberState | undefined): Step[] {
 	const leader = leaderOf(state);
-	const [successor] = liveVoters(without(state, member));
-	return leader && leader.id === member.id && successor ? [moveLeaderStep(state, leader, successor), step] : [step];
+	const fit = liveVoters(state).filter(member => member.id !== leaving?.id && findSources(state).includes(member));
+	const [successor] = fit;
+	if (!leader || !successor || fit.includes(leader)) {
+		return [];
+	}
+	return [moveLeaderStep(state, leader, successor)];
 }
 
 function refuseLosingQuorum(state: ClusterState, member: MemberState, after: Tally): void {
@@ -324,16 +359,16 @@ function addSteps(state: ClusterState, name: string, peerUrl: string, others: re
 			timeoutMs: callMs,
 		},
 		startStep(state, name, peerUrl, others),
-		promoteStep(state, name, peerUrl),
+		...promoteSteps(state, name, peerUrl),
 	];
 }
 
 /** Waits until the learner has caught up, because etcd rejects an earlier promotion. */
-function promoteStep(state: ClusterState, name: string, peerUrl: string, id?: string): Step {
+function promoteSteps(state: ClusterState, name: string, peerUrl: string, id?: string): Step[] {
 	const endpoint = endpointToAsk(state, undefined);
 	const member = { peerUrl };
 	const isVoter = clusterCondition(state, { name: 'member-listed', member, isLearner: false });
-	return {
+	const step: Step = {
 		id: 'member-promote',
 		title: t('Promote {0} to a voter', name),
 		action: { kind: 'etcd', endpoint, call: { name: 'member-promote', member } },
@@ -346,6 +381,7 @@ function promoteStep(state: ClusterState, name: string, peerUrl: string, id?: st
 		canRepeat: true,
 		timeoutMs: settleMs,
 	};
+	return [...checkLearnerSteps(state, name, peerUrl), step];
 }
 
 /** A voter that stays, because the removed member closes its connections. */

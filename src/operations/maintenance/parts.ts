@@ -7,6 +7,8 @@ import {
 	liveVoters,
 } from '../cluster-state.ts';
 import type { EtcdQuestion } from '../etcd-call.ts';
+import { withGateAgain } from '../gate/again.ts';
+import { passGate } from '../gate/gate.ts';
 import { planInPods } from '../in-pods.ts';
 import type { EtcdCondition, Plan, Step } from '../plan.ts';
 
@@ -20,16 +22,18 @@ export function planId(createdAt: number, purpose: string): string {
 	return `${time}-${purpose}`;
 }
 
-/** Creates a plan for the members of a cluster. */
+/** Creates a plan for the members of a cluster. Throws `GateRefusal` if the checks that guard plans stop it. */
 export function planFor(
 	state: ClusterState,
 	kind: string,
 	parts: Pick<Plan, 'title' | 'notes' | 'steps' | 'losses'>,
 ): Plan {
 	const { name, id, isProduction, takenAt } = state;
+	const notes = [...passGate(state, kind), ...parts.notes];
 	const urls = state.members.flatMap(member => [...member.peerUrls, ...member.clientUrls]);
 	const cluster = { name, id, isProduction, identity: identityOfState(state), urls };
-	const plan = { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts };
+	const steps = withGateAgain(state, parts.steps);
+	const plan = { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts, notes, steps };
 	return state.exec ? planInPods(plan, state.exec.context) : plan;
 }
 

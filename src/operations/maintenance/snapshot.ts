@@ -12,8 +12,11 @@ import {
 	liveVoters,
 	type ClusterState,
 	type LiveMember,
+	type MemberState,
 } from '../cluster-state.ts';
 import { etcdctl, operands } from '../etcdctl.ts';
+import { assertSnapshotSource } from '../gate/gate.ts';
+import { differencesIn, findDoubt, findMajority, findSources, membersOf, withSource } from '../gate/source.ts';
 import type { Plan, Step } from '../plan.ts';
 import { nodeSnapshotNotes, nodeSnapshotSteps } from './node-snapshot.ts';
 import { planFor } from './parts.ts';
@@ -27,25 +30,65 @@ export interface SnapshotOptions {
 	readonly retention?: { readonly folder: string; readonly keep: number };
 }
 
-export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Plan {
+export function snapshotPlan(given: ClusterState, options: SnapshotOptions): Plan {
 	const { retention } = options;
+	const state = withSource(given, options.member);
+	assertSnapshotSource(state);
 	const member = memberToAsk(state, options.member);
+	const doubt = findSnapshotDoubt(state, member);
+	const mayPrune = findWhyOldOnesStay(state, member) === undefined;
 	return planFor(state, 'snapshot', {
 		title: t('Save a snapshot of {0}', nameOrId(member)),
 		notes: [
 			t('{0} ({2}): database size {1}.', nameOrId(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
-			...(liveVoters(state).includes(member)
-				? []
-				: [t('{0} does not take part in the quorum, so its data can be outdated.', nameOrId(member))]),
-			...corruptionNotes(state, member),
+			...(doubt === undefined ? [] : [doubt]),
+			...(retention && !mayPrune ? [t('No older snapshot is deleted.')] : []),
 			...(state.exec ? nodeSnapshotNotes(state, member) : localNotes()),
 		],
 		steps: [
 			...snapshotSteps(state, member, options.path),
-			...(retention ? [pruneStep(state, retention.folder, retention.keep)] : []),
+			...(retention && mayPrune ? [pruneStep(state, retention.folder, retention.keep)] : []),
 		],
 		losses: [],
 	});
+}
+
+/**
+ * What a script or a schedule must learn although the snapshot was saved: that the members differ, or that older snapshots were
+ * not deleted. A user who names the member saves one side on purpose.
+ */
+export function findSnapshotWarning(
+	given: ClusterState,
+	wanted: string | undefined,
+	prunes: boolean,
+): string | undefined {
+	const state = withSource(given, wanted);
+	const reason = findWhyOldOnesStay(state, memberToAsk(state, wanted));
+	if (reason !== undefined && prunes) {
+		return t('The snapshot was saved, but no older one was deleted. {0}', reason);
+	}
+	return wanted === undefined && differencesIn(state).length > 0
+		? t('The snapshot was saved. {0}', reason ?? '')
+		: undefined;
+}
+
+/** While the members differ, an older snapshot can be the last one with the right data. */
+function findWhyOldOnesStay(state: ClusterState, member: LiveMember): string | undefined {
+	const messages = differencesIn(state).map(({ message }) => message);
+	return messages.length > 0 ? messages.join(' ') : findSnapshotDoubt(state, member);
+}
+
+/** Why the file can be complete, and still have wrong or old data. */
+function findSnapshotDoubt(state: ClusterState, member: LiveMember): string | undefined {
+	const majority = findMajority(state);
+	const isConfirmed = majority !== undefined && membersOf(state, majority).includes(member);
+	if (!isConfirmed && differencesIn(state).length > 0) {
+		return t('The members differ, and no majority confirms the data of {0}.', nameOrId(member));
+	}
+	if (!liveVoters(state).includes(member)) {
+		return t('{0} does not take part in the quorum, so its data can be outdated.', nameOrId(member));
+	}
+	return isConfirmed ? findDoubt(state) : (findCorruptionDoubt(state, member) ?? findDoubt(state));
 }
 
 function localNotes(): string[] {
@@ -58,6 +101,7 @@ function localNotes(): string[] {
 /** Saves and verifies the snapshot in separate steps, so that their errors are distinguishable. */
 export function snapshotSteps(state: ClusterState, member: LiveMember, path: string): Step[] {
 	const { endpoint, status } = member;
+	const doubt = findSnapshotDoubt(state, member);
 	// A slow disk writes a few MB per second.
 	const timeoutMs = 300_000 + status.dbSizeBytes / 2000;
 	if (state.exec) {
@@ -90,6 +134,7 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 					takenAt: state.takenAt,
 					atLeastRevision: status.revision,
 					endpoints: liveMembers(state).map(each => each.endpoint),
+					...(doubt !== undefined && { doubt }),
 				},
 			},
 			command: shellCommand(['quorum', 'inspect', ...operands(path), 'check']),
@@ -111,8 +156,8 @@ function pruneStep({ id }: ClusterState, folder: string, keep: number): Step {
 	};
 }
 
-/** The preferred member, by default a follower. Members reported as corrupt are excluded unless selected explicitly. */
-export function memberToAsk(state: ClusterState, wanted: string | undefined): LiveMember {
+/** The named member, or else the latest copy of those that the gate trusts. An alarm counts only if no hashes confirm a copy. */
+export function memberToAsk(state: ClusterState, wanted: string | undefined, leaving?: MemberState): LiveMember {
 	if (wanted !== undefined) {
 		const member = memberNamed(state, wanted);
 		if (!isLive(member)) {
@@ -120,28 +165,30 @@ export function memberToAsk(state: ClusterState, wanted: string | undefined): Li
 		}
 		return member;
 	}
-	const sound = liveMembers(state).filter(member => !hasCorruptAlarm(state.alarms, member.id));
-	const [member] = sound.sort(
-		(a, b) => rankOf(state, a) - rankOf(state, b) || b.status.raftAppliedIndex - a.status.raftAppliedIndex,
-	);
-	if (!member) {
-		throw new ExpectedError(
-			liveMembers(state).length === 0
-				? t('No member responds, so no snapshot can be taken.')
-				: t('All members that respond have an active CORRUPT alarm. Specify the member that has the correct data.'),
+	const isDecided = findMajority(state) !== undefined;
+	const isSuspect = ({ id }: LiveMember): number => Number(!isDecided && hasCorruptAlarm(state.alarms, id));
+	const [member] = findSources(state)
+		.filter(each => each !== leaving)
+		.sort(
+			(a, b) =>
+				isSuspect(a) - isSuspect(b) ||
+				rankOf(state, a) - rankOf(state, b) ||
+				b.status.raftAppliedIndex - a.status.raftAppliedIndex,
 		);
+	if (!member) {
+		throw new ExpectedError(t('No member responds, so no snapshot can be taken.'));
 	}
 	return member;
 }
 
 /** A corrupt leader raises the alarm for a sound member, so no member is above doubt. */
-function corruptionNotes(state: ClusterState, member: LiveMember): string[] {
+function findCorruptionDoubt(state: ClusterState, member: LiveMember): string | undefined {
 	if (hasCorruptAlarm(state.alarms, member.id)) {
-		return [t('The member has an active CORRUPT alarm. Its data may differ from that of the other members.')];
+		return t('The member has an active CORRUPT alarm. Its data may differ from that of the other members.');
 	}
 	return state.alarms.some(({ alarm }) => alarm === 'CORRUPT')
-		? [t('A CORRUPT alarm is active, and the wrong data can also be that of this member. Save a snapshot of each one.')]
-		: [];
+		? t('A CORRUPT alarm is active, and the wrong data can also be that of this member. Save a snapshot of each one.')
+		: undefined;
 }
 
 /** Followers first, to avoid load on the leader; then voters whose data can be outdated; learners last. */

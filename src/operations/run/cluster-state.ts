@@ -1,5 +1,9 @@
 import { calls } from '../../etcd/client/calls.ts';
-import { seeCluster } from './etcd/cluster-state.ts';
+import { seeCluster, type SeenCluster } from './etcd/cluster-state.ts';
+import { compareMembers, type Comparing } from './etcd/compare-members.ts';
+import { findMissingKeys } from './etcd/missing-keys.ts';
+import type { Difference } from '../gate/comparison.ts';
+import { withComparison } from '../gate/source.ts';
 import { refineInstallation } from './etcd/installation.ts';
 import type { MemberReader, MemberWork } from './etcd/member-reader.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
@@ -17,37 +21,78 @@ import { quorumOf, sameUrl } from '../../model/members.ts';
 
 const electionPauseMs = 500;
 
-/** Reads the state of a cluster for a plan, after an election that is going on. Always read-only. */
+export interface StateOptions {
+	/** Also compares the data of the members, which a plan needs unless it neither chooses nor deletes a copy. */
+	readonly comparesData?: boolean;
+	/** Reports the progress of a long comparison. */
+	readonly tell?: (message: string) => void;
+}
+
+/**
+ * Reads the state of a cluster for a plan, after an election that is going on, and runs the checks that guard plans. Always
+ * read-only.
+ */
 export async function readClusterState(
 	connection: Connection,
 	secrets: Secrets,
 	timeoutMs: number,
 	signal: AbortSignal,
+	{ comparesData = false, tell }: StateOptions = {},
 ): Promise<ClusterState> {
 	const end = Date.now() + timeoutMs;
 	for (;;) {
-		const state = await readStateNow(connection, secrets, timeoutMs, signal);
-		const canElect = voters(state).filter(isLive).length >= quorumOf(voters(state).length);
-		if (hasQuorum(state) || !canElect || Date.now() > end) {
-			return state;
+		const takenAt = Date.now();
+		const found = await withClients(connection, secrets, timeoutMs, signal, async (clients, open, exec) => {
+			const { responding, ...seen } = await seeCluster(clients, open);
+			const state = { ...stateOf(connection, seen, takenAt), ...(exec && { exec }) };
+			if (mayElect(state) && Date.now() <= end && !signal.aborted) {
+				return undefined;
+			}
+			const hashes = comparesData ? 'all' : 'none';
+			const how: Comparing = { hashes, open: (url, limitMs = timeoutMs) => open(url, limitMs), signal, tell };
+			const comparison = await compareMembers(responding, how);
+			// etcdctl in a pod would print all keys at once.
+			const missingKeys = comparesData && !exec ? await findMissingKeys(comparison, how) : [];
+			return withComparison(state, { ...comparison, missingKeys });
+		});
+		if (found) {
+			return found;
 		}
 		await sleep(electionPauseMs, signal);
 	}
 }
 
-async function readStateNow(
-	connection: Connection,
-	secrets: Secrets,
-	timeoutMs: number,
-	signal: AbortSignal,
-): Promise<ClusterState> {
-	const takenAt = Date.now();
-	return withClients(connection, secrets, timeoutMs, signal, async (clients, open, exec) => {
-		const seen = await seeCluster(clients, open);
-		const { name, isProduction = false } = connection;
-		const installation = refineInstallation(seen.installation, connection);
-		const etcdctlFlags = etcdctlFlagsOf(connection);
-		return { ...seen, name, isProduction, takenAt, installation, etcdctlFlags, ...(exec && { exec }) };
+function stateOf(connection: Connection, seen: Omit<SeenCluster, 'responding'>, takenAt: number): ClusterState {
+	const { name, isProduction = false, through } = connection;
+	const installation = refineInstallation(seen.installation, connection);
+	const etcdctlFlags = etcdctlFlagsOf(connection);
+	return {
+		...seen,
+		name,
+		isProduction,
+		takenAt,
+		installation,
+		etcdctlFlags,
+		...(through && { isThroughApiServer: true }),
+	};
+}
+
+function mayElect(state: ClusterState): boolean {
+	return !hasQuorum(state) && voters(state).filter(isLive).length >= quorumOf(voters(state).length);
+}
+
+/** A read does not wait long for a member that hangs. Quorum default. */
+const glanceMs = 1000;
+
+/** What the checks that guard plans find between the given endpoints, without hashes. For commands that only read. */
+export async function findDifferences(connection: Connection, secrets: Secrets): Promise<readonly Difference[]> {
+	if (connection.endpoints.length < 2) {
+		return [];
+	}
+	const { signal } = new AbortController();
+	return withClients(connection, secrets, glanceMs, signal, async (clients, open) => {
+		const endpoints = clients.map(({ endpoint }) => endpoint);
+		return (await compareMembers(endpoints, { hashes: 'none', open: url => open(url, glanceMs), signal })).differences;
 	});
 }
 
@@ -99,17 +144,20 @@ async function withClients<T>(
 		return withPodClients(connection.through ?? {}, { timeoutMs, signal }, work);
 	}
 	const access = await accessOf(connection, secrets);
-	const newBudget = () => ({ timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) });
+	const newBudget = (limitMs = timeoutMs): Budget => ({
+		timeoutMs: limitMs,
+		signal: AbortSignal.any([signal, AbortSignal.timeout(limitMs)]),
+	});
 	const former = await formerMembers(connection, access, newBudget());
 	const budget = newBudget();
 	const clients: MemberClient[] = [];
-	const open = (url: string) => {
-		const client = new MemberClient(url, access, budget);
+	const open = (url: string, limitMs?: number) => {
+		const client = new MemberClient(url, access, limitMs === undefined ? budget : newBudget(limitMs));
 		clients.push(client);
 		return client;
 	};
 	try {
-		const given = (former.length > 0 ? former : await givenUrls(connection, budget)).map(open);
+		const given = (former.length > 0 ? former : await givenUrls(connection, budget)).map(url => open(url));
 		return await work(given, open);
 	} finally {
 		clients.forEach(client => client.close());

@@ -129,10 +129,23 @@ async function withLock<T>(plan: Plan, runner: PlanRunner, work: (folder: string
 	const folder = runner.folder ?? stateFolder();
 	const release = await lockCluster(folder, lockNames(plan), plan.id);
 	try {
-		return await work(folder);
+		const releaseMembers = await lockMembersFor(plan, runner);
+		return await work(folder).finally(releaseMembers);
 	} finally {
 		await release();
 	}
+}
+
+/** The file locks out plans on this machine, and this lock those of other administrators. A recovery has no cluster to write to. */
+async function lockMembersFor(plan: Plan, runner: PlanRunner): Promise<() => Promise<void>> {
+	const [endpoint] = plan.steps.flatMap(({ action }) =>
+		action.kind === 'etcd' && action.call.name.startsWith('member-') ? action.endpoint : [],
+	);
+	if (endpoint === undefined || plan.hosts || runner.executors) {
+		return async () => undefined;
+	}
+	const { lockMembers } = await import('./etcd/member-lock.ts');
+	return lockMembers(plan, endpoint, await accessOf(runner.connection, runner.secrets));
 }
 
 async function executeIn(journal: OpenJournal, before: Journal, runner: PlanRunner, host: PlanHost): Promise<PlanEnd> {

@@ -16,6 +16,8 @@ export const snapshotOriginShape = v.object({
 	atLeastRevision: number,
 	/** Where members responded, which tells apart clusters from one template; undefined in records of earlier versions. */
 	endpoints: v.exactOptional(texts),
+	/** Why the data can be wrong or outdated, although the file is complete. */
+	doubt: v.exactOptional(text),
 });
 
 /** Catalog entry of a valid snapshot, written only after the whole file was verified. */

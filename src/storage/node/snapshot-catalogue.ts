@@ -11,8 +11,13 @@ import { ignoreMissing, writeOwnFile } from '../../base/node/write-file.ts';
 
 /** A record, and whether its file is unchanged since it was verified. */
 export interface Catalogued extends SnapshotRecord {
-	/** `foreign`: an earlier version recorded the file of another cluster. */
-	readonly state: 'good' | 'missing' | 'changed' | 'foreign';
+	/** `foreign`: an earlier version recorded the file of another cluster. `doubtful`: unchanged, but see `doubt`. */
+	readonly state: 'good' | 'doubtful' | 'missing' | 'changed' | 'foreign';
+}
+
+/** Whether the file is as it was saved, whatever is known about its data. */
+export function isUnchanged(known: Catalogued | undefined): known is Catalogued {
+	return known?.state === 'good' || known?.state === 'doubtful';
 }
 
 /** Every verified snapshot, newest first. */
@@ -82,5 +87,8 @@ async function stateOf(record: SnapshotRecord): Promise<Catalogued['state']> {
 		return 'missing';
 	}
 	// File timestamps have a higher resolution than JavaScript's.
-	return found.size === sizeBytes && Math.floor(found.mtimeMs) <= verifiedAt ? 'good' : 'changed';
+	if (found.size !== sizeBytes || Math.floor(found.mtimeMs) > verifiedAt) {
+		return 'changed';
+	}
+	return record.doubt === undefined ? 'good' : 'doubtful';
 }

@@ -16,7 +16,10 @@ export async function operateCluster(app: App, cluster?: unknown): Promise<PlanE
 }
 
 export function defragmentEtcd(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
-	return perform(app, cluster, { plan: async state => (await import('./cluster-operations.ts')).defragment(state) });
+	return perform(app, cluster, {
+		ignoresData: true,
+		plan: async state => (await import('./cluster-operations.ts')).defragment(state),
+	});
 }
 
 export function saveSnapshot(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
@@ -27,7 +30,7 @@ export function saveSnapshot(app: App, cluster?: unknown): Promise<PlanEnd | und
 export async function perform(
 	app: App,
 	cluster: unknown,
-	operation: Pick<Operation, 'plan'> & { readonly label?: string },
+	operation: Pick<Operation, 'plan' | 'ignoresData'> & { readonly label?: string },
 ): Promise<PlanEnd | undefined> {
 	const target = await choosePlanTarget(app, cluster);
 	const { performOnPage } = await import('./perform-on-page.ts');

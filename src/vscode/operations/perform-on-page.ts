@@ -9,6 +9,7 @@ import { secretsFor } from '../connection/ask-secrets.ts';
 import { findOwnFiles } from '../files/manifests.ts';
 import { readRunSettings } from '../settings.ts';
 import type { Operation } from './cluster-operations.ts';
+import { planPastGate } from './past-gate.ts';
 import { PlanPart } from './plan-part.ts';
 import type { PlanTarget } from './plan-target.ts';
 import { accessBy } from './run-plan.ts';
@@ -23,10 +24,8 @@ export async function performOnPage(
 ): Promise<PlanEnd | undefined> {
 	const part = await PlanPart.open(app, key, operation.label);
 	const retry = part.button(t('Try Again'), startAgain, { isMain: true });
-	const showChecking = () =>
-		part.show({ stage: 'preparing', sentences: [t('Checking the cluster…')] }, [
-			{ label: t('Cancel'), press: () => part.close() },
-		]);
+	const showChecking = (sentence = t('Checking the cluster…')) =>
+		part.show({ stage: 'preparing', sentences: [sentence] }, [{ label: t('Cancel'), press: () => part.close() }]);
 	try {
 		showChecking();
 		const secrets = saved && (await secretsFor(app, saved));
@@ -36,8 +35,11 @@ export async function performOnPage(
 		showChecking();
 		const { timeoutMs } = readRunSettings();
 		const runner = access?.runner;
-		const state = runner && (await readClusterState(runner.connection, runner.secrets, timeoutMs, part.closed));
-		const wanted = state && part.isOpen ? await operation.plan(state, () => findOwnFiles(app, key)) : undefined;
+		const options = { comparesData: !operation.ignoresData, tell: showChecking };
+		const state =
+			runner && (await readClusterState(runner.connection, runner.secrets, timeoutMs, part.closed, options));
+		const create = (each: ClusterState) => operation.plan(each, () => findOwnFiles(app, key));
+		const wanted = state && part.isOpen ? await planPastGate(part, state, create) : undefined;
 		const plan = state && wanted && (await offerPromotion(part, state, wanted));
 		if (access && plan) {
 			return await walkPlan(app, part, { ...access, plan, retry });

@@ -26,7 +26,11 @@ export function disarmAlarm(app: App, cluster?: unknown): End {
 }
 
 export function transferLeadership(app: App, cluster?: unknown): End {
-	return perform(app, cluster, { label: t('Transfer leadership'), plan: state => moveLeader(state) });
+	return perform(app, cluster, {
+		label: t('Transfer leadership'),
+		ignoresData: true,
+		plan: state => moveLeader(state),
+	});
 }
 
 export function addEtcdMember(app: App, cluster?: unknown): End {
@@ -43,10 +47,8 @@ export function replaceMember(app: App, cluster?: unknown): End {
 	return performOnMember(app, cluster, t('Replace a member'), replace);
 }
 
-export function renewCertificates(app: App, cluster?: unknown): End {
-	return performOnMember(app, cluster, t('Renew the certificates of a member'), async (state, id) =>
-		(await import('../../operations/maintenance/renew-certificates.ts')).renewCertificatesPlan(state, id),
-	);
+export async function renewCertificates(app: App, cluster?: unknown): End {
+	return (await import('./renew-certificates.ts')).renewInEditor(app, cluster);
 }
 
 export function promoteLearner(app: App, cluster?: unknown): End {

@@ -70,6 +70,7 @@ class SnapshotNode implements TreeNode {
 function stateInWords(state: Catalogued['state']): string {
 	return {
 		good: '',
+		doubtful: t('not confirmed by a majority'),
 		missing: t('file is missing'),
 		changed: t('changed since it was verified'),
 		foreign: t('contains another cluster'),

@@ -321,7 +321,7 @@ describe('Maintenance plans', () => {
 		assert.equal(from(snapshotPlan(learning, { path: snapshotPath })), 'https://10.0.0.0:2379');
 	});
 
-	it('save a snapshot from a member reported as corrupt only if it is selected', () => {
+	it('save a snapshot from a member reported as corrupt only if it is selected or there is no other', () => {
 		const corrupt = (...ids: string[]) => ids.map(memberId => ({ memberId, alarm: 'CORRUPT' }) as const);
 		const state = stateOf({ alarms: corrupt('1a') });
 		assert.match(snapshotPlan(state, { path: snapshotPath }).title, /of m2$/);
@@ -331,7 +331,12 @@ describe('Maintenance plans', () => {
 		);
 		assert.match(snapshotPlan(state, { path: snapshotPath }).notes.join(), /can also be that of this member/);
 		const all = stateOf({ alarms: corrupt('0a', '1a', '2a') });
-		refused(() => snapshotPlan(all, { path: snapshotPath }), /Specify the member that has the correct data/);
+		const { notes, steps } = snapshotPlan(all, { path: snapshotPath, retention: { folder: '/backups', keep: 1 } });
+		assert.match(notes.join(), /has an active CORRUPT alarm.*No older snapshot is deleted/);
+		assert.deepEqual(
+			steps.map(({ id }) => id),
+			['snapshot', 'verify-snapshot'],
+		);
 	});
 
 	it('contain the member ID if a call is for a single member', () => {

@@ -1,4 +1,5 @@
 import { alarmIn } from '../../../etcd/analysis/alarms.ts';
+import { currentMembers } from '../../../etcd/analysis/cluster.ts';
 import { isOnlyLocal } from '../../../etcd/analysis/local-members.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import type { Alarm, Member, MemberList, Status } from '../../../model/facts.ts';
@@ -23,6 +24,9 @@ export interface SeenCluster {
 	readonly alarms: readonly Alarm[];
 	readonly createdAt?: string;
 	readonly installation: Installation;
+	/** Every endpoint at which an etcd has responded, also one of another cluster. */
+	readonly responding: readonly string[];
+	readonly strayEndpoints: readonly string[];
 }
 
 /** A member's response at one endpoint. */
@@ -36,7 +40,15 @@ interface Answered {
 	readonly isStale: Promise<boolean>;
 }
 
-type Outcome = Answered | { readonly endpoint: string; readonly silence: string; readonly isOnlyLocal?: true };
+interface Silent {
+	readonly endpoint: string;
+	readonly silence: string;
+	readonly isOnlyLocal?: true;
+	/** Another member, or a member of another cluster, responds there. */
+	readonly isTaken?: true;
+}
+
+type Outcome = Answered | Silent;
 
 /** Reads the state of every listed member, not only of the given endpoints, because all count for quorum. */
 export async function seeCluster(
@@ -56,16 +68,22 @@ export async function seeCluster(
 		readValue(given, firstNamespaceKey),
 	]);
 	const createdAt = namespace && createdAtOf(namespace);
-	const answered = outcomes.filter(each => 'status' in each);
 	const list = memberListIn(lists, outcomes);
-	demandOneCluster(answered, list);
+	const answered = outcomes
+		.filter(each => 'status' in each)
+		.filter(({ status }) => status.clusterId === list.clusterId);
 	const missing = list.members.filter(member => !answered.some(({ status }) => status.memberId === member.id));
 	const others = await Promise.all(missing.map(member => lookAt(member, list, outcomes, open)));
 	const all = [...answered, ...others.filter(each => each !== undefined)];
 	const members = await Promise.all(list.members.map(member => stateOf(member, all)));
 	members.sort((a, b) => a.name.localeCompare(b.name));
 	const [version = oldestVersion(members)] = all.flatMap(each => ('status' in each && each.clusterVersion) || []);
+	const responding = [...outcomes, ...all].filter(each => 'status' in each || each.isTaken);
+	const isOfMember = ({ endpoint }: Outcome): boolean =>
+		members.some(member => member.endpoint === endpoint || member.clientUrls.some(url => sameUrl(url, endpoint)));
 	return {
+		responding: [...new Set(responding.map(({ endpoint }) => endpoint))],
+		strayEndpoints: outcomes.filter(each => 'silence' in each && !isOfMember(each)).map(({ endpoint }) => endpoint),
 		id: list.clusterId,
 		members,
 		alarms: alarmsOf(members),
@@ -107,11 +125,16 @@ function oldestVersion(members: readonly MemberState[]): string | undefined {
 	return oldest && versions.length === members.length ? `${minorOf(oldest)}.0` : undefined;
 }
 
-/** Learners cannot serve the member list; voters can, even without a quorum. */
+/** The list that the diagnosis takes. Learners cannot serve one; voters can, even without a quorum. */
 function memberListIn(lists: readonly PromiseSettledResult<MemberList>[], outcomes: readonly Outcome[]): MemberList {
-	const found = lists.find(each => each.status === 'fulfilled');
+	const statuses = outcomes.flatMap(each => ('status' in each ? { endpoint: each.endpoint, answer: each.status } : []));
+	const memberLists = lists.flatMap((each, index) =>
+		each.status === 'fulfilled' ? { endpoint: outcomes[index]?.endpoint ?? '', answer: each.value } : [],
+	);
+	const members = currentMembers({ statuses, memberLists });
+	const found = memberLists.find(({ answer }) => answer.members === members) ?? memberLists[0];
 	if (found) {
-		return found.value;
+		return found.answer;
 	}
 	const reasons = lists.flatMap((each): unknown[] => (each.status === 'rejected' ? [each.reason] : []));
 	const bug = reasons.find(reason => !(reason instanceof ProbeError));
@@ -119,24 +142,10 @@ function memberListIn(lists: readonly PromiseSettledResult<MemberList>[], outcom
 	throw bug ?? new ExpectedError(t('No endpoint returned the member list. {0}', why));
 }
 
-function demandOneCluster(answered: readonly Answered[], { clusterId }: MemberList): void {
-	const foreign = answered.find(({ status }) => status.clusterId !== clusterId);
-	if (foreign) {
-		throw new ExpectedError(
-			t(
-				'The endpoints belong to different clusters: {0} to {1}, the others to {2}.',
-				foreign.endpoint,
-				foreign.status.clusterId,
-				clusterId,
-			),
-		);
-	}
-}
-
 /** Queries the member's client URLs that were not queried before. */
 async function lookAt(
 	member: Member,
-	{ members }: MemberList,
+	{ members, clusterId }: MemberList,
 	asked: readonly Outcome[],
 	open: (url: string) => MemberReader,
 ): Promise<(Outcome & { readonly id: string }) | undefined> {
@@ -155,14 +164,15 @@ async function lookAt(
 	if (url === undefined) {
 		return undefined;
 	}
-	const outcome = await look(open(url));
-	return 'status' in outcome && outcome.status.memberId !== member.id
-		? {
-				endpoint: url,
-				id: member.id,
-				silence: t('A different member responds at this URL: {0}.', outcome.status.memberId),
-			}
-		: { ...outcome, id: member.id };
+	const outcome = asked.find(each => sameUrl(each.endpoint, url)) ?? (await look(open(url)));
+	if (!('status' in outcome) || (outcome.status.memberId === member.id && outcome.status.clusterId === clusterId)) {
+		return { ...outcome, id: member.id };
+	}
+	const silence =
+		outcome.status.clusterId === clusterId
+			? t('A different member responds at this URL: {0}.', outcome.status.memberId)
+			: t('A member of another cluster responds at this URL: cluster {0}.', outcome.status.clusterId);
+	return { endpoint: outcome.endpoint, id: member.id, silence, isTaken: true };
 }
 
 async function stateOf(

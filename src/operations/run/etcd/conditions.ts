@@ -10,6 +10,8 @@ import { memberInWords } from '../../condition-in-words.ts';
 import type { EtcdQuestion, MemberRef } from '../../etcd-call.ts';
 import type { Seen } from '../../executor.ts';
 import { tallyInWords } from '../../tally-in-words.ts';
+import { compareMembers } from './compare-members.ts';
+import { askCertificateDate } from './served-certificate.ts';
 import { countVotes } from './count-votes.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberReader } from './member-reader.ts';
@@ -64,7 +66,7 @@ const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion,
 		const isSame = urls.length === peerUrls.length && peerUrls.every(url => urls.some(own => sameUrl(own, url)));
 		return seen(isSame, t('Peer URLs of member {0}: {1}.', memberId, urls.join(', ') || t('none')));
 	},
-	'caught-up': ({ member, ratio }, clients, around) => matchOf(member, ratio, clients, around),
+	'caught-up': (question, clients, around) => matchOf(question, clients, around),
 	'quorum-without': async ({ memberId, staysMember }, clients, { open }) => {
 		const now = await countVotes(await listOf(clients), memberId, clients, open);
 		const after = staysMember ? whileInterrupted(now, memberId) : afterRemoval(now, memberId);
@@ -74,6 +76,19 @@ const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion,
 		firstUnmet(await Promise.all(clients.map(client => quotaAt(client, bytes)))) ??
 		seen(true, t('The space quota is at least {0} on all members.', formatBytes(bytes))),
 	'same-data': async (_, clients) => sameData(clients),
+	'one-history': async (_, clients, { open }) => {
+		const endpoints = clients.map(({ endpoint }) => endpoint);
+		// Large databases were compared when the plan was created, and a condition has only seconds.
+		const { differences } = await compareMembers(endpoints, {
+			hashes: 'small',
+			open,
+			signal: AbortSignal.timeout(10_000),
+		});
+		return differences.length === 0
+			? seen(true, t('No difference between the members was found.'))
+			: seen(false, differences.map(({ message }) => message).join(' '));
+	},
+	'certificate-renewed': (_, [client]) => askCertificateDate(client),
 	'no-downgrade': async (_, clients) => {
 		const { downgradeTarget } = await fromAny(clients, statusOf);
 		return downgradeTarget === undefined
@@ -242,7 +257,11 @@ async function sameData(clients: readonly MemberReader[]): Promise<Seen> {
 }
 
 /** The learner's progress relative to the leader, as the leader computes it for a promotion. */
-async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberReader[], around: Around): Promise<Seen> {
+async function matchOf(
+	{ member: ref, ratio, isRead }: Extract<EtcdQuestion, { name: 'caught-up' }>,
+	clients: readonly MemberReader[],
+	around: Around,
+): Promise<Seen> {
 	const member = findMember(await listOf(clients), ref);
 	const url = member?.clientUrls[0];
 	if (!member || url === undefined) {
@@ -262,12 +281,12 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberRe
 		if (!(error instanceof ProbeError)) {
 			throw error;
 		}
-		if (error.silence.cause !== 'omitted') {
+		if (error.silence.cause !== 'omitted' || isRead) {
 			// A new member is listed with its client URL some seconds before it serves requests.
 			return seen(false, t('Could not check the progress of {0}: {1}', memberInWords(ref), error.message));
 		}
 		// With kubeadm, no API server reaches a learner: its kubelet asks the API server on its node for permission, which does
-		// not start before etcd is a voter. etcd itself checks its progress, but not that it still runs.
+		// not start before etcd is a voter. etcd itself checks its progress, but not that it still runs, so the plan has a manual step for that.
 		return ratio === 0 || (await peerReports).some(each => each.status === 'fulfilled' && each.value)
 			? seen(true, t('{0} has started. etcd checks its progress before the promotion.', memberInWords(ref)))
 			: seen(false, t('{0} is not reachable, and no voter reports a connection to it.', memberInWords(ref)));

@@ -15,7 +15,7 @@ export async function withPodClients<T>(choice: ClusterChoice, budget: Budget, w
 	const opened = await openEtcdPods(choice);
 	const ended = new AbortController();
 	const signal = AbortSignal.any([budget.signal, ended.signal]);
-	const open = (url: string) => new PodClient(opened, url, { ...budget, signal });
+	const open = (url: string, timeoutMs = budget.timeoutMs) => new PodClient(opened, url, { timeoutMs, signal });
 	try {
 		await demandExec(opened);
 		const pods = opened.pods.map(pod => describePod(pod, opened, choice));

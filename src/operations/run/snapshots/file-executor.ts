@@ -3,6 +3,7 @@ import { basename, dirname, resolve } from 'node:path';
 import {
 	addToCatalogue,
 	findInCatalogue,
+	isUnchanged,
 	readCatalogue,
 	removeFromCatalogue,
 } from '../../../storage/node/snapshot-catalogue.ts';
@@ -35,8 +36,15 @@ async function verify(
 		const record = await verifySnapshot(path, about, signal);
 		await refuseRecorded(folder, record);
 		await addToCatalogue(folder, record);
-		const { sizeBytes, revision, entries } = record;
-		return t('Verified: {0}, revision {1}, {2} entries.', formatBytes(sizeBytes), revision, entries);
+		const { sizeBytes, revision, entries, doubt } = record;
+		return doubt === undefined
+			? t('Verified: {0}, revision {1}, {2} entries.', formatBytes(sizeBytes), revision, entries)
+			: t(
+					'The file is complete ({0}, revision {1}), but its data is in doubt: {2}',
+					formatBytes(sizeBytes),
+					revision,
+					doubt,
+				);
 	} catch (error) {
 		throw signal.aborted ? new ExpectedError(t('Canceled. The snapshot was not added to the catalog.')) : error;
 	}
@@ -45,7 +53,7 @@ async function verify(
 /** Clusters from one template have the same members, so only its record shows that another plan saved the file. */
 async function refuseRecorded(folder: string, { path, sha256, takenAt }: SnapshotRecord): Promise<void> {
 	const known = await findInCatalogue(folder, path);
-	if (known?.state === 'good' && known.sha256 === sha256 && known.takenAt !== takenAt) {
+	if (isUnchanged(known) && known.sha256 === sha256 && known.takenAt !== takenAt) {
 		throw new ExpectedError(t('{0} was saved by another plan. Save a new snapshot under another name.', path));
 	}
 }
@@ -127,7 +135,7 @@ async function isSaved(path: string): Promise<Seen> {
 }
 
 async function isGood(folder: string, path: string): Promise<Seen> {
-	const holds = (await findInCatalogue(folder, path))?.state === 'good';
+	const holds = isUnchanged(await findInCatalogue(folder, path));
 	return {
 		holds,
 		reported: holds ? t('{0} is in the snapshot catalog.', path) : t('{0} is not in the snapshot catalog.', path),

@@ -5,8 +5,9 @@ import type { Connection } from '../../../etcd/connection/connection.ts';
 import { t } from '../../../base/localize.ts';
 import type { SeenCluster } from '../../../model/cluster-identity.ts';
 import { isSavedAt, ownSnapshots } from '../../../storage/analysis/own-snapshots.ts';
+import { isUnchanged } from '../../../storage/node/snapshot-catalogue.ts';
 import { identityOfState, liveMembers } from '../../cluster-state.ts';
-import { snapshotPlan } from '../../maintenance/snapshot.ts';
+import { findSnapshotWarning, snapshotPlan } from '../../maintenance/snapshot.ts';
 import { readClusterState } from '../cluster-state.ts';
 import type { Secrets } from '../../../connect/connect.ts';
 import { executePlan } from '../execute-plan.ts';
@@ -34,7 +35,7 @@ export async function saveScheduled({
 	log,
 }: ScheduledSave): Promise<void> {
 	demandEntry(connection, secrets);
-	const state = await readClusterState(connection, secrets, timeoutMs, signal);
+	const state = await readClusterState(connection, secrets, timeoutMs, signal, { comparesData: true, tell: log });
 	const folder = join(snapshotFolder(state), 'scheduled');
 	const plan = snapshotPlan(state, { path: newSnapshotPath(state, folder), retention: { folder, keep } });
 	const host: PlanHost = {
@@ -49,6 +50,10 @@ export async function saveScheduled({
 	const end = await executePlan(plan, { connection, secrets }, host);
 	if (end.outcome === 'failed' || end.outcome === 'cancelled') {
 		throw new ExpectedError(t('Stopped at step "{0}": {1}', end.stopped.title, end.reported));
+	}
+	const warning = findSnapshotWarning(state, undefined, true);
+	if (warning !== undefined) {
+		throw new ExpectedError(warning, { next: 'diagnose' });
 	}
 }
 
@@ -95,5 +100,5 @@ export async function newestGoodOf(
 	// An unreadable record must not stop backups. The step that deletes old snapshots reports it.
 	const all = await allSnapshots(folder, () => undefined);
 	const own = 'clusterId' in cluster ? ownSnapshots(all, cluster) : all;
-	return own.find(each => each.state === 'good' && each.takenAt <= now && isSavedAt(each, cluster.endpoints))?.takenAt;
+	return own.find(each => isUnchanged(each) && each.takenAt <= now && isSavedAt(each, cluster.endpoints))?.takenAt;
 }

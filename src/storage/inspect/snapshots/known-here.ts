@@ -9,7 +9,7 @@ import type { KnownSnapshot } from '../../../model/facts.ts';
 export async function snapshotsKnownHere(folder = stateFolder()): Promise<KnownSnapshot[]> {
 	const all = await readCatalogue(folder);
 	return all.flatMap(({ state, ...record }) =>
-		state === 'foreign'
+		state === 'foreign' || state === 'doubtful'
 			? []
 			: {
 					clusterId: record.clusterId,

@@ -1,0 +1,99 @@
+import { hostname } from 'node:os';
+import { ExpectedError } from '../../../base/errors.ts';
+import { encodeFields } from '../../../base/formats/protobuf.ts';
+import { t } from '../../../base/localize.ts';
+import { plain } from '../../../base/plain.ts';
+import type { Call } from '../../../etcd/client/calls.ts';
+import type { Access } from '../../../net/access.ts';
+import type { Plan } from '../../plan.ts';
+import { ClusterBusy } from '../plan-lock.ts';
+import { ClusterClient } from './executor.ts';
+
+/** Without a leading slash, so that it is outside the prefix of every API server. */
+export const memberLockKey = 'quorum/member-change';
+
+/** Quorum defaults. */
+const leaseSeconds = 15;
+const renewMs = 3000;
+const callMs = 3000;
+
+/**
+ * Allows one change of members at a time, also from other machines: a key with a short lease. Returns a function that releases
+ * it. Throws `ClusterBusy` if another plan holds it. If etcd takes no writes, the plan goes on without it.
+ */
+export async function lockMembers(plan: Plan, endpoint: string, access: Access): Promise<() => Promise<void>> {
+	const send = async <T>(call: Call<T>): Promise<T | undefined> => {
+		const budget = { timeoutMs: callMs, signal: AbortSignal.timeout(callMs) };
+		const client = new ClusterClient(endpoint, access, budget, plan.cluster.id);
+		try {
+			return await client.call(call);
+		} catch (error) {
+			if (error instanceof ExpectedError) {
+				return undefined;
+			}
+			throw error;
+		} finally {
+			client.close();
+		}
+	};
+	const lease = await send(grantCall);
+	if (lease === undefined) {
+		return async () => undefined;
+	}
+	const revoke = (): Promise<void> => send(leaseCall('LeaseRevoke', lease));
+	const own = `${plan.id} on ${hostname()}`;
+	let holder = await send(takeCall(own, lease, 0));
+	if (holder?.name.startsWith(`${plan.id} `)) {
+		// An earlier run of this plan was killed.
+		holder = await send(takeCall(own, lease, holder.revision));
+	}
+	if (holder) {
+		await revoke();
+		throw new ClusterBusy(
+			t(
+				'Another plan is changing the members of this cluster: {0}. No changes were made. Create a new plan when it has ended. If it was killed, its lock ends within {1} s.',
+				plain(holder.name, 200),
+				leaseSeconds,
+			),
+		);
+	}
+	const renewal = setInterval(() => void send(leaseCall('LeaseKeepAlive', lease)), renewMs);
+	return () => {
+		clearInterval(renewal);
+		return revoke();
+	};
+}
+
+const grantCall: Call<bigint> = {
+	path: '/etcdserverpb.Lease/LeaseGrant',
+	request: encodeFields({ 1: leaseSeconds }),
+	read: answer => BigInt(`0x${answer.id(2)}`),
+};
+
+function leaseCall(name: 'LeaseKeepAlive' | 'LeaseRevoke', lease: bigint): Call<void> {
+	return { path: `/etcdserverpb.Lease/${name}`, request: encodeFields({ 1: lease }), read: () => undefined };
+}
+
+interface Holder {
+	readonly name: string;
+	readonly revision: number;
+}
+
+/** Values of the protobuf enums in a transaction's comparison. */
+const [equal, modRevision] = [0, 2];
+
+/** Writes the key if it last changed at this revision; 0 if it must not exist. Else returns its holder. */
+function takeCall(name: string, lease: bigint, revision: number): Call<Holder | undefined> {
+	return {
+		path: '/etcdserverpb.KV/Txn',
+		request: encodeFields({
+			1: encodeFields({ 1: equal, 2: modRevision, 3: memberLockKey, 6: revision }),
+			2: encodeFields({ 2: encodeFields({ 1: memberLockKey, 2: name, 3: lease }) }),
+			3: encodeFields({ 1: encodeFields({ 1: memberLockKey }) }),
+		}),
+		read: answer => {
+			const [pair] = answer.bool(2) ? [] : answer.message(3).message(1).messages(2);
+			return pair && { name: pair.text(5), revision: pair.int(3) };
+		},
+	};
+}
