@@ -3,19 +3,17 @@ import { wholeMessage } from '../base/whole-message.ts';
 import type { LogDigest, LogMessage } from '../model/log-facts.ts';
 import { findErrorLayer } from './error-layer.ts';
 import { nameOfLog } from './log-name.ts';
-import { reasonsOf } from './log-reasons.ts';
 import { findWriter } from './log-writer.ts';
 import { findLoggedErrors } from './logged-errors.ts';
 import { isNoise } from './noise.ts';
 import { describeOpenError, shortenError, type OpenError } from './open-error.ts';
 import { askForWholeLines, isCutLine } from './records/cut-lines.ts';
-import { outdatedLog } from './rotated-logs.ts';
 
 /** Logs of which the ending and the last errors are quoted. */
 const maxQuoted = 5;
 
 /** Quorum knows no line by which these show that they work. */
-const addOns: ReadonlySet<string | undefined> = new Set([undefined, 'coredns', 'flannel', 'kube-proxy']);
+export const addOns: ReadonlySet<string | undefined> = new Set([undefined, 'coredns', 'flannel', 'kube-proxy']);
 
 /** A text is healthy only if its program is known, and runs without an open error or ended successfully. Otherwise, these say what it shows. */
 export function findDoubts(logs: readonly LogDigest[]): { doubts: string[]; openError: string | undefined } {
@@ -34,15 +32,18 @@ export function findDoubts(logs: readonly LogDigest[]): { doubts: string[]; open
 }
 
 /** The last error, but one that only says that something else does not respond tells least. */
-function findMostTelling(logs: readonly LogDigest[]): OpenError | undefined {
+export function findMostTelling(logs: readonly LogDigest[]): OpenError | undefined {
 	const errors = logs
 		.flatMap(log =>
 			listErrors(log).map(({ text, lineNumber, program }) => ({ file: log.document, line: lineNumber, text, program })),
 		)
 		.filter(({ text }) => !isNoise(text));
+	// A line of unknown format can have secrets in any form, so it is not quoted.
+	const unread = logs.flatMap(({ document: file, unreadFrom: line }) => (line === undefined ? [] : [{ file, line }]));
 	return (
 		errors.findLast(({ text }) => !/connection refused|timed out|i\/o timeout|deadline exceeded/.test(text)) ??
-		errors.at(-1)
+		errors.at(-1) ??
+		unread.at(-1)
 	);
 }
 
@@ -55,49 +56,20 @@ export function findQuietLogs(logs: readonly LogDigest[]): LogDigest[] {
 	return logs.some(showsHealth) ? logs.filter(log => !showsHealth(log) && isQuiet(log)) : [];
 }
 
-/** Quorum default. */
-const historyMs = 3_600_000;
-/** A container that keeps crashing writes again within half of this. Source: Kubernetes, the longest back-off. */
-const silenceMs = 600_000;
-
-/**
- * The errors of an add-on are history if it did not exit with them, and the log of a working program goes on long after. The
- * logs in a folder were collected together, so there the newest line of any log counts, also after an exit. `given` are the
- * paths that the user named.
- */
-export function withoutOldErrors(logs: readonly LogDigest[], given: readonly string[]): LogDigest[] {
-	const endOf = (all: readonly LogDigest[]) => all.reduce((latest, { last = 0 }) => Math.max(latest, last), 0);
-	const found = new Set(logs.filter(({ document }) => !given.includes(document)));
-	const [end, collected] = [endOf(logs.filter(showsHealth)), endOf([...found])];
-	const isOld = (log: LogDigest): boolean => {
-		const { program, ending, last = Infinity } = log;
-		const isOver = found.has(log) && collected - last > (ending === undefined ? silenceMs : historyMs);
-		// An unknown program that a rule knows can be a component that has stayed down.
-		const isApplication = (): boolean => ending === undefined || reasonsOf(log).every(({ rule }) => !rule);
-		// Scripts in containers run kubectl.
-		return program === 'kubectl'
-			? isOver && ending === undefined
-			: addOns.has(program) && ((ending === undefined && end - last > historyMs) || (isOver && isApplication()));
-	};
-	return logs.map(log => (isOld(log) ? outdatedLog(log) : log));
-}
-
 function isQuiet({ program, ending, unread, tail = [], lastErrors = [] }: LogDigest): boolean {
 	const endsWithError = lastErrors.some(({ lineNumber }) => lineNumber === tail.at(-1)?.lineNumber);
 	return addOns.has(program) && ending === undefined && unread === undefined && !endsWithError;
 }
 
-function showsHealth({ program, isRunning, ending }: LogDigest): boolean {
-	return program !== undefined && (isRunning === true || ending === 'success');
+export function showsHealth({ program, isRunning, ending, unreadFrom }: LogDigest): boolean {
+	return program !== undefined && unreadFrom === undefined && (isRunning === true || ending === 'success');
 }
 
 /** Errors of a running program that recur up to the end, and that nothing explains. Those about one workload do not count. */
 function findOpenErrors(log: LogDigest): LogMessage[] {
-	return log.isRunning ? findLastingErrors(log) : [];
-}
-
-/** `findOpenErrors`, also without a sign that the program runs. */
-export function findLastingErrors(log: LogDigest): LogMessage[] {
+	if (!log.isRunning) {
+		return [];
+	}
 	return findLoggedErrors(log.tail ?? [], findWriter(log))
 		.filter(({ match, recurs, hasEnded }) => !match && recurs && !hasEnded)
 		.map(({ message }) => message)
@@ -121,7 +93,7 @@ function notesOn(log: LogDigest, telling: OpenError | undefined): string[] {
 	return [endingOf(log), ...errors];
 }
 
-function endingOf({ document, program, ending, isRunning, foreign, lines }: LogDigest): string {
+function endingOf({ document, program, ending, isRunning, unreadFrom, foreign, lines }: LogDigest): string {
 	const name = nameOfLog(document);
 	if (lines === 0) {
 		return t('{0} is empty.', name);
@@ -131,6 +103,14 @@ function endingOf({ document, program, ending, isRunning, foreign, lines }: LogD
 	}
 	if (program === undefined) {
 		return describeUnknown(name, ending);
+	}
+	if (unreadFrom !== undefined) {
+		return t(
+			'{0}: Quorum does not understand the text from line {1} on, so {2} may have stopped.',
+			name,
+			unreadFrom,
+			program,
+		);
 	}
 	if (isRunning) {
 		return t('{0}: {1} runs, but keeps logging errors.', name, program);

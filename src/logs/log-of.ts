@@ -12,15 +12,16 @@ import { nameOfRule, phaseOf, recognizeLogLine } from './rules/lookup.ts';
 /** Nobody copies more by hand, so a longer text is neither quoted nor wrapped. */
 const longestCopy = MiB;
 
-/** The lines of a short text, or the summary of a long or damaged one. */
+/** The lines of a short text, or the summary of a long or damaged one. `firstLine` is its place in the file. */
 export async function readLog(
 	batches: AsyncIterable<readonly string[]>,
-	path: string,
+	{ file: path, line: firstLine }: { readonly file: string; readonly line: number },
 	signal: AbortSignal,
 ): Promise<string[] | LogDigest> {
 	const tally = newLogTally();
 	const held: string[] = [];
-	const release = () => held.splice(0).forEach(line => tally.add(line));
+	let number = firstLine;
+	const release = () => held.splice(0).forEach(line => tally.add(line, number++));
 	let length = 0;
 	try {
 		for await (const lines of batches) {
@@ -39,22 +40,26 @@ export async function readLog(
 			throw error;
 		}
 		release();
-		return { ...tally.digest(path), unread: error.message };
+		return { ...tally.digestText(path), unread: error.message };
 	}
-	return length > longestCopy ? tally.digest(path) : held;
+	return length > longestCopy ? tally.digestText(path) : held;
 }
 
 /** Summarizes lines in any form in which people copy them. */
 export function digestLines(lines: readonly string[], document: string): LogDigest {
-	return digestCopied(makeRecords(unquotedLines(lines)), document, lines.length);
+	return digestRecords(makeRecords(unquotedLines(lines)), lines.length, tally => tally.digest(document));
 }
 
-/** `total` is the number of lines in the original text. */
+/** For a text that a person has saved. `total` is the number of its lines. */
 export function digestCopied(lines: readonly CopiedLine[], document: string, total: number): LogDigest {
+	return digestRecords(lines, total, tally => tally.digestText(document));
+}
+
+function digestRecords(lines: readonly CopiedLine[], total: number, digest: (tally: LogTally) => LogDigest): LogDigest {
 	const log = digestOldestFirst(lines, ordered => {
 		const tally = newLogTally();
 		ordered.forEach(({ text, number }) => tally.add(text, number));
-		return tally.digest(document);
+		return digest(tally);
 	});
 	if (log.foreign < log.lines) {
 		return { ...log, lines: total, foreign: Math.min(log.foreign, total - 1) };

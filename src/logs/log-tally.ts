@@ -14,6 +14,7 @@ import { LogGroups } from './tally/log-groups.ts';
 import { LogMessages, type Kept } from './tally/log-messages.ts';
 import { MemberFacts } from './tally/member-facts.ts';
 import { findSectionPrograms } from './tally/section-programs.ts';
+import { TextEnd } from './tally/text-end.ts';
 import { turnOfYearMs, readClock } from './time/message-times.ts';
 import { withoutOutlivedExit } from './time/outlived-exit.ts';
 import { withRepeatedExits } from './time/restart-loop.ts';
@@ -43,6 +44,7 @@ export class LogTally {
 	readonly #messages = new LogMessages();
 	readonly #runs = new ProgramRuns();
 	readonly #member = new MemberFacts();
+	readonly #end = new TextEnd();
 	/** Lines wait here until it is known whether they are among the last ones. */
 	readonly #waiting: { readonly text: string; readonly number: number }[] = [];
 	/** The last line of each program. */
@@ -93,7 +95,7 @@ export class LogTally {
 				routine.count++;
 				routine.lineNumber = number;
 			} else {
-				this.#read(withoutTerminalCodes(text).trimStart(), left === 0, constant);
+				this.#read(withoutTerminalCodes(text), left === 0, constant);
 			}
 			const program = sections.get(index);
 			if (program !== undefined) {
@@ -102,12 +104,14 @@ export class LogTally {
 		}
 	}
 
-	#read(text: string, isLast: boolean, constant: string | undefined): void {
+	#read(written: string, isLast: boolean, constant: string | undefined): void {
+		const text = written.trimStart();
 		if (text === '' || text.startsWith(notePrefix) || isLineOfProbe(text)) {
 			return;
 		}
 		const read = this.#reader.read(text, this.#lines, this.#program !== undefined);
 		const { line, writer } = read;
+		this.#end.add(read, text.length < written.length);
 		const judged: ReadLine = this.#isBack(read) ? { ...read, state: 'success' } : read;
 		const kept = this.#messages.add(judged, writer === 'system' ? undefined : this.#groups.add(judged), isLast);
 		if (constant !== undefined && judged === read) {
@@ -183,6 +187,11 @@ export class LogTally {
 			kept.line = { ...line, level: 'fatal' };
 			kept.group = read.known ? kept.group : this.#groups.addEnd(read);
 		}
+	}
+
+	/** For a text that a person has saved. Unlike a host or a pod, only its last lines show how its process ended. */
+	digestText(document: string): LogDigest {
+		return this.#end.finish(this.digest(document));
 	}
 
 	digest(document: string): LogDigest {

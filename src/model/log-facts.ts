@@ -88,12 +88,16 @@ export const logShape = v.object({
 	ending: v.exactOptional(v.picklist(['error', 'signal', 'success'])),
 	/** The text has a sign that the program runs, and no later start or end. */
 	isRunning: v.exactOptional(v.literal(true)),
+	/** The program seems to run, but from this line on, no reader has understood the text. */
+	unreadFrom: v.exactOptional(number),
 	/** The last errors since the last successful start, oldest first. */
 	lastErrors: v.exactOptional(messages),
 	/** The last messages in order, also those of unknown format, after the last of each earlier kind of problem. */
 	tail: v.exactOptional(messages),
 	/** ID of the member that wrote the log, if it is in a line. */
 	memberId: v.exactOptional(text),
+	/** ID of its cluster. Missing if the lines show none, or several. */
+	clusterId: v.exactOptional(text),
 	/** `--initial-cluster` of the last start, if it is in the log: names and peer URLs. */
 	initialCluster: v.exactOptional(text),
 	/** Hosts and ports at which others reach the member that wrote the log. */

@@ -91,8 +91,10 @@ export interface Saved {
 	readonly skipped: readonly string[];
 	/** Where a transcript shows trouble that only a rule of logs can explain. */
 	readonly troubles: readonly SavedTrouble[];
-	/** The lines of outputs whose fault a later command has ended. */
+	/** The outputs whose fault a later command has ended. */
 	readonly ended: readonly Origin[];
+	/** Each text without objects once more as a whole: with its prompts, and without the `ended` outputs. */
+	readonly wholeTexts: readonly SavedText[];
 }
 
 export interface SavedTrouble extends OpenError {
@@ -112,12 +114,6 @@ export function joinSaved(parts: readonly Partial<Saved>[]): Saved {
 		skipped: parts.flatMap(({ skipped = [] }) => skipped),
 		troubles: parts.flatMap(({ troubles = [] }) => troubles),
 		ended: parts.flatMap(({ ended = [] }) => ended),
+		wholeTexts: parts.flatMap(({ wholeTexts = [] }) => wholeTexts),
 	};
-}
-
-/** Gives the lines of a file one after the other, and blanks those that are `ended`. */
-export function blankEnded({ ended }: Saved, file: string): (line: string) => string {
-	const numbers = new Set(ended.filter(origin => origin.file === file).map(({ line }) => line));
-	let number = 0;
-	return line => (numbers.has(++number) ? '' : line);
 }

@@ -1,5 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { explainCopied } from '../../src/app/explain-text.ts';
+import { defaultSettings } from '../../src/engine/check.ts';
+import { decideVerdict } from '../../src/engine/verdict.ts';
+import { jsonReportOf } from '../../src/report/json.ts';
 import { runForReport } from './report-table.ts';
 import { makeTempDir } from './temp-dir.ts';
 
@@ -25,4 +29,16 @@ export async function inspectTexts(files: Readonly<Record<string, readonly strin
 	for (const [name, lines] of Object.entries(files)) writeFileSync(join(dir, name), `${lines.join('\n')}\n`);
 	const { code, report } = await runForReport(['inspect', ...Object.keys(files)], dir);
 	return { code, report, causes: (report.causes ?? []).map(({ cause, because }) => `${cause}: ${because}`) };
+}
+
+/** The same for one text, as the editor and assistants explain it. It is several times faster. */
+export async function explainLines(name: string, lines: readonly string[]) {
+	const judged = await explainCopied(lines.join('\n'), name, {
+		settings: defaultSettings,
+		targets: {},
+		now: Date.now(),
+	});
+	const report = jsonReportOf(judged, '0.0.0');
+	const causes = report.causes.map(({ cause, because }) => `${cause}: ${because}`);
+	return { code: decideVerdict(judged, { source: 'files' }).exitCode, report, causes };
 }

@@ -1,78 +1,145 @@
 import { t } from '../../base/localize.ts';
-import { namesOf } from '../../base/name-list.ts';
 import { storedPathOf } from '../../base/node/archive/unpacked-files.ts';
-import { finish } from '../../base/node/yielding.ts';
 import { utcTime } from '../../base/utc-time.ts';
+import type { Collected } from '../../engine/collect.ts';
+import { joinVerdicts } from '../../engine/join-verdicts.ts';
 import { findingsOf, withSkipped, type Report } from '../../engine/report.ts';
+import { hasFinding } from '../../engine/verdict.ts';
 import { machinesOf } from '../../host/analysis/machine.ts';
 import { findDoubts } from '../../logs/log-doubts.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { describeOpenError, type OpenError } from '../../logs/open-error.ts';
-import type { ComponentSpec, Facts } from '../../model/facts.ts';
-import { addEvidence } from '../../saved/evidence/add-evidence.ts';
+import type { MemberDisk } from '../../model/disk-facts.ts';
+import type { ComponentSpec, Facts, Targets } from '../../model/facts.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
 import { withFoundOwners } from '../../saved/evidence/find-owners.ts';
 import { findIncidents } from '../../saved/evidence/incidents.ts';
-import { withLogLocations } from '../../saved/evidence/locate-in-logs.ts';
+import { withLogLocations, withReasonLocations } from '../../saved/evidence/locate-in-logs.ts';
 import { withOutputLocations } from '../../saved/evidence/locate-in-outputs.ts';
 import { listOpenTroubles } from '../../saved/evidence/open-troubles.ts';
 import { findCutOutputs, tolerateDamage } from '../../saved/evidence/unread-texts.ts';
+import { asWholeTexts, hasState } from '../../saved/evidence/whole-texts.ts';
 import type { OpenSaved } from '../../saved/node/open-saved.ts';
-import { collectingObjectFacts } from '../../saved/objects/object-facts.ts';
 import { describeUnjudged } from '../../saved/objects/unjudged-objects.ts';
 import type { Saved } from '../../saved/saved.ts';
-import type { Host } from '../diagnosis.ts';
+import type { Host, Run } from '../diagnosis.ts';
 import { judgeAsked, type Judging } from '../judge.ts';
 import type { ReadRun } from '../runs/replay.ts';
+import { judgeFiles } from '../text/judge-files.ts';
+import { lintShownFiles } from '../text/lint-shown-files.ts';
 import { withObjectLocations } from './locate-in-saved.ts';
-import { findCollectionTime } from './saved-time.ts';
+import { readSaved, type ReadSaved } from './read-saved.ts';
+import { describeSetAside, describeUndated, doubtOldExits } from './set-aside-words.ts';
 import { summarizeSaved } from './summarize-saved.ts';
-import { addLastingErrors, describeUnrelated } from './unrelated-logs.ts';
 
-export type SavedSource = Pick<OpenSaved, 'path' | 'saved' | 'layout' | 'recording'>;
+export interface SavedSource extends Pick<OpenSaved, 'path' | 'saved' | 'layout' | 'recording'> {
+	/** The paths that the user named. */
+	readonly listed: readonly { readonly path: string }[];
+	/** The files of etcd that were given with it. */
+	readonly disks?: readonly MemberDisk[];
+}
+
+export interface SavedOptions extends Judging {
+	/** It need not show a cluster. If it has no objects, metrics or machines, the report is about its texts. */
+	readonly isAnyText?: true;
+	readonly targets?: Targets;
+	/** Default: the clock. */
+	readonly now?: number;
+}
+
+export interface SavedRun extends ReadRun {
+	/** The logs that were read, unless the report is about a cluster or its machines. */
+	readonly logs: readonly LogDigest[];
+}
 
 /** Reasons for files that were not read; one more line counts the others. */
 const maxSkipped = 5;
 
-/** Judges a cluster by what was saved of it, at the time of collection. What was not saved is unknown. */
+/** Judges any saved output or text, at the time of its collection. What was not saved is unknown. */
 export async function diagnoseSaved(
 	source: SavedSource,
 	specs: readonly ComponentSpec[],
-	options: Judging,
+	options: SavedOptions,
 	{ signal }: Pick<Host, 'signal'>,
-): Promise<ReadRun> {
-	const { path, layout, recording } = source;
-	const unread = new Set<string>();
-	const saved = await withFoundOwners(
-		tolerateDamage(source.saved, reason => unread.add(reason)),
-		signal,
-	);
+): Promise<SavedRun> {
+	const { layout, recording, disks = [] } = source;
+	const { settings, targets = {}, now = Date.now() } = options;
 	if (recording !== undefined) {
-		return diagnoseCollected(recording, saved, specs, options);
+		return { ...(await diagnoseCollected(recording, source.saved, specs, options)), logs: [] };
 	}
-	const collectedAt = await findCollectionTime(saved, signal);
-	const now = collectedAt ?? Date.now();
-	const { refutedLogs, unrelatedLogs, ...read } = await addEvidence(
-		await finish(collectingObjectFacts(saved, now), signal),
-		saved,
-		now,
-		signal,
-		layout === undefined,
+	const unread = new Set<string>();
+	const tolerant = tolerateDamage(source.saved, reason => unread.add(reason));
+	const isOfCluster = !options.isAnyText || layout !== undefined || (await hasState(tolerant, now, signal));
+	const saved = isOfCluster ? await withFoundOwners(tolerant, signal) : asWholeTexts(source.saved);
+	const lint = { settings, targets, now };
+	const given = source.listed.map(({ path }) => path);
+	const read = await readSaved(saved, { hasState: isOfCluster, isBundle: layout !== undefined, given, lint }, signal);
+	const linted = [...read.linted, ...(layout ? [] : await lintShownFiles(saved.files, lint, signal))];
+	const manifests = [...specs, ...(read.collected.facts.manifests ?? [])];
+	const facts = { ...read.collected.facts, ...(manifests.length > 0 && { manifests }) };
+	const ofFiles = { ...read.collected, facts: { ...facts, disks, targets } };
+	const run = isOfCluster
+		? await judgeCluster(source, saved, { ...read, collected: { ...read.collected, facts } }, options, unread, signal)
+		: await judgeLogs(saved, { ...read, collected: ofFiles }, options, signal);
+	// The checks of a cluster do not read the files of etcd.
+	const ofDisks = isOfCluster && disks.length > 0 ? [await judgeDisks(ofFiles, options, now, signal)] : [];
+	const report = withSkipped(
+		joinVerdicts(run.report, [...linted, ...ofDisks]),
+		disks.flatMap(disk => disk.unread.map(({ reason }) => reason)),
 	);
-	const manifests = [...specs, ...(read.facts.manifests ?? [])];
-	const [{ savedObjects }, distribution] = [read.facts, layout?.distribution];
+	return { ...run, report, skipVerify: false, logs: isOfCluster ? [] : read.logs };
+}
+
+async function judgeDisks({ facts }: Collected, options: Judging, now: number, signal: AbortSignal): Promise<Report> {
+	const { disks = [], targets = {} } = facts;
+	const about = { found: new Set<string>(), hasAnswers: false, skipVerify: false, hasLintError: false, doubts: [] };
+	return (await judgeFiles({ facts: { disks, targets, now }, gaps: {} }, about, options, now, signal)).report;
+}
+
+/** The report is about the texts, because nothing shows a cluster or a machine. */
+async function judgeLogs(saved: Saved, read: ReadSaved, options: Judging, signal: AbortSignal): Promise<Run> {
+	const { collected, kept, setAside, answers, linted } = read;
+	const { logs = [], now = 0 } = collected.facts;
+	const about = {
+		found: new Set(kept.filter(({ isFound }) => isFound).map(({ digest }) => digest.document)),
+		hasAnswers: answers.length > 0,
+		skipVerify: answers.some(({ skipVerify }) => skipVerify),
+		hasLintError: linted.some(each => hasFinding(each, 'error')),
+		doubts: answers.length > 0 ? [] : doubtOldExits(setAside, logs),
+	};
+	const run = await judgeFiles(collected, about, options, now, signal);
+	const notes = [
+		...describeSetAside(setAside, saved.ended),
+		...(answers.length > 0 && !read.isAnswerDated ? describeUndated(logs, now) : []),
+		...run.report.notes,
+	];
+	const report = withReasonLocations({ ...run.report, notes }, logs);
+	return { ...run, report: withSkipped(report, [...saved.skipped, ...read.logs.flatMap(log => log.unread ?? [])]) };
+}
+
+/** `unread` gets the reasons for damaged texts while they are read. */
+async function judgeCluster(
+	{ path, layout }: SavedSource,
+	saved: Saved,
+	read: ReadSaved,
+	options: SavedOptions,
+	unread: ReadonlySet<string>,
+	signal: AbortSignal,
+): Promise<Run> {
+	const { collected, collectedAt } = read;
+	const [{ savedObjects }, distribution] = [collected.facts, layout?.distribution];
 	const ofTool = savedObjects && distribution && { savedObjects: { ...savedObjects, distribution } };
-	const asked = { ...read, facts: { ...read.facts, ...ofTool, ...(manifests.length > 0 && { manifests }) } };
+	const asked = { ...collected, facts: { ...collected.facts, ...ofTool } };
+	const now = collectedAt ?? options.now ?? Date.now();
 	const run = await judgeAsked(asked, [], { name: path, skipVerify: false }, options, now, signal);
 	const { facts } = run.collected;
 	const collection = { path, tool: layout?.name, at: collectedAt, isStamped: saved.collectedAt !== undefined };
 	const report: Report = {
 		...withObjectLocations(await withOutputLocations(withLogLocations(run.report, facts), saved, signal), saved),
-		...addLastingErrors(run.report, unrelatedLogs),
 		notes: [
 			describeCollection(collection, run.report),
 			...describeAssumption(facts, run.report),
-			...describeRefuted(refutedLogs),
-			...describeUnrelated(unrelatedLogs),
+			...describeSetAside(read.setAside, saved.ended),
 			...run.report.notes,
 		],
 		saved: {
@@ -87,13 +154,13 @@ export async function diagnoseSaved(
 	const troubles = (hasAdvice(report) ? [] : openTroubles).map(({ file, line }) => describeOpenError({ file, line }));
 	const uncheckedFiles = [...(report.uncheckedFiles ?? []), ...reasons, ...new Set(troubles)];
 	const unchecked = uncheckedFiles.length > 0 && { uncheckedFiles };
-	const open = withOpenErrors(report, openTroubles, facts);
+	const logs = [...(facts.logs ?? []), ...read.judgedElsewhere.map(({ digest }) => digest)];
+	const open = withOpenErrors(report, openTroubles, logs);
 	const isInconclusive = layout === undefined && !hasAdvice(report) && leavesDoubt(facts);
 	const isUnexplained = (open.openError !== undefined || isInconclusive) && reasons.length === 0;
 	return {
 		...run,
 		report: { ...withSkipped(open, shorten(reasons)), ...unchecked, ...(isUnexplained && { isUnexplained }) },
-		skipVerify: false,
 	};
 }
 
@@ -108,7 +175,7 @@ function leavesDoubt({ hosts, logs = [], savedObjects, metrics, apiServerMetrics
 }
 
 /** Without advice, the first line quotes the output that can show a fault. */
-function withOpenErrors(report: Report, troubles: readonly OpenError[], { logs = [] }: Partial<Facts>): Report {
+function withOpenErrors(report: Report, troubles: readonly OpenError[], logs: readonly LogDigest[]): Report {
 	if (hasAdvice(report)) {
 		return report;
 	}
@@ -163,17 +230,6 @@ function describeAssumption({ savedObjects }: Partial<Facts>, report: Report): s
 	return savedObjects?.isNowEstimated && findingsOf(report).some(({ severity }) => severity !== 'info')
 		? [t('The output does not show how long this state lasted. Quorum assumes at least a few minutes.')]
 		: [];
-}
-
-function describeRefuted(files: readonly string[]): string[] {
-	return files.length === 0
-		? []
-		: [
-				t(
-					'The errors in {0} do not count: they are older than the other output, or that shows no fault of their program. To judge such a log, inspect it alone.',
-					namesOf(files.map(nameOfLog)),
-				),
-			];
 }
 
 function shorten(reasons: readonly string[]): readonly string[] {

@@ -6,11 +6,14 @@ import { manual, type ManualStep } from '../../model/action.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
 import { currentGroups, textsOf } from '../../logs/log-reasons.ts';
 import { findWriter } from '../../logs/log-writer.ts';
+import { isNoise } from '../../logs/noise.ts';
 import { nameWriter } from '../../logs/peers/member-names.ts';
+import { readDeath } from '../../logs/process-death.ts';
 import { ownLayerOf } from '../../logs/reason.ts';
 import { askForWholeLines, isCutLine } from '../../logs/records/cut-lines.ts';
 import { findingsIn, joinLogs } from '../../logs/log-findings.ts';
 import { warnOfEmptyStart } from '../../logs/empty-start.ts';
+import { describeDeath } from './describe-death.ts';
 import { withEffectsOfExit } from './stopped-members.ts';
 
 /** What a program adds before the error that stopped it. */
@@ -26,7 +29,7 @@ function withoutWrappers(text: string): string {
 		: inner;
 }
 
-/** A log ends with a fatal error that no rule explains. */
+/** A log ends with a fatal error that no rule explains, or with the report that its process has died. */
 export default manualCause({
 	id: 'log/process-ended',
 	title: 'Component exits with an error',
@@ -45,14 +48,14 @@ export default manualCause({
 			if (last && own[0]) {
 				const writer = findWriter(log);
 				const text = textsOf(last).at(-1) ?? last.line;
+				const name = writer.program === undefined ? (writer.name ?? t('the process')) : nameWriter(log, facts);
+				const death = readDeath(text);
+				const died = death && describeDeath(name, death);
+				const advice = died?.advice ?? (isCutLine(text) ? askForWholeLines() : own[0].remedy);
 				const proposed: Proposed<ManualStep> = {
-					because: t(
-						'{0} stopped: {1}',
-						writer.program === undefined ? (writer.name ?? t('the process')) : nameWriter(log, facts),
-						wholeMessage(withoutWrappers(text)).replace(/\.$/, ''),
-					),
-					evidence: [text],
-					action: warnOfEmptyStart(text, [manual(isCutLine(text) ? askForWholeLines() : own[0].remedy)]),
+					because: died?.because ?? t('{0} stopped: {1}', name, wholeMessage(withoutWrappers(text)).replace(/\.$/, '')),
+					evidence: [text, ...(died ? quoteErrorBefore(log, text) : [])],
+					action: warnOfEmptyStart(text, [manual(advice)]),
 					impact: 'redundancy',
 					layer: ownLayerOf(log.program),
 					explains: own,
@@ -63,6 +66,11 @@ export default manualCause({
 		}
 	},
 });
+
+function quoteErrorBefore({ lastErrors = [] }: LogDigest, end: string): string[] {
+	const error = lastErrors.findLast(({ text }) => text !== end && !isNoise(text));
+	return error ? [t('The last error before it: {0}', wholeMessage(error.text))] : [];
+}
 
 /** The messages are in the order of time, and the lines of a text need not be. */
 function findLastPlace({ tail }: LogDigest, { line, lineNumber }: LogGroup): number {

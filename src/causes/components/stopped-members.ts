@@ -25,16 +25,8 @@ export function hasOwnExit(log: LogDigest): boolean {
 	return hasStopped(log) && reasonsOf(log).some(({ reason }) => reason.layer === 'setup' && !reason.isSymptom);
 }
 
-/** Quorum default. */
-const sameIncidentMs = 86_400_000;
-
-/** A member may have run again since a log that is much older than the others. */
-function isOfIncident({ last = Infinity }: LogDigest, logs: readonly LogDigest[]): boolean {
-	return logs.every(other => (other.last ?? 0) - last < sameIncidentMs);
-}
-
 function findStoppedAt(address: string, logs: readonly LogDigest[]): LogDigest[] {
-	return logs.filter(log => log.addresses?.includes(address) && hasStopped(log) && isOfIncident(log, logs));
+	return logs.filter(log => log.addresses?.includes(address) && hasStopped(log));
 }
 
 /** The addresses of all peers that this member misses. Empty if one of them may run: only a closed port follows from an exit. */
@@ -53,7 +45,7 @@ export function withEffectsOfExit(
 	{ logs = [], statuses = [] }: Partial<Facts>,
 	findings: readonly Finding[],
 ): Proposed<ManualStep> {
-	if (!hasStopped(log) || !isOfIncident(log, logs)) {
+	if (!hasStopped(log)) {
 		return proposed;
 	}
 	const closed = failedReplies(statuses)

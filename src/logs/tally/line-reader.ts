@@ -34,6 +34,10 @@ export interface ReadLine extends Classified {
 	readonly writer: 'program' | 'system' | 'other';
 	/** A line of a journal without a level of its own, and not of a stack. */
 	readonly isPlain: boolean;
+	/** It has the format of a log. */
+	readonly isRecord: boolean;
+	/** It is a record, a known message or an error. */
+	readonly isRead: boolean;
 }
 
 /** Each stack that Go prints ends with such a line. */
@@ -77,6 +81,8 @@ export class LineReader {
 			heading,
 			state,
 			isPlain,
+			isRecord: parsed !== undefined,
+			isRead,
 			writer: parsed ? 'program' : findWriter(own, line),
 		};
 	}

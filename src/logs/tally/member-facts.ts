@@ -17,6 +17,7 @@ const ownUrls = /(advertise|listen)[-_](?:peer|client)[-_]urls\W{1,4}(?:variable
 export class MemberFacts {
 	#memberId: string | undefined;
 	#hasOtherId = false;
+	readonly #clusterIds = new Set<string>();
 	#initialCluster: string | undefined;
 	#defragmented: LogDigest['defragmented'];
 	readonly #addresses = new Set<string>();
@@ -27,6 +28,10 @@ export class MemberFacts {
 		const id = textField(line, 'local-member-id');
 		this.#memberId ??= id;
 		this.#hasOtherId ||= id !== undefined && id !== this.#memberId;
+		const clusterId = textField(line, 'cluster-id');
+		if (clusterId !== undefined && this.#clusterIds.size < 2) {
+			this.#clusterIds.add(clusterId);
+		}
 		this.#initialCluster ??= textField(line, 'initial-cluster') || undefined;
 		if (line.msg === 'finished defragmenting directory') {
 			this.#addDefragmentation(line);
@@ -76,11 +81,20 @@ export class MemberFacts {
 		hasSeveralHosts: boolean,
 	): Pick<
 		LogDigest,
-		'memberId' | 'initialCluster' | 'addresses' | 'hasSeveralWriters' | 'missedPeers' | 'defragmented' | 'compactions'
+		| 'memberId'
+		| 'clusterId'
+		| 'initialCluster'
+		| 'addresses'
+		| 'hasSeveralWriters'
+		| 'missedPeers'
+		| 'defragmented'
+		| 'compactions'
 	> {
 		const hasSeveralWriters = hasSeveralHosts || this.#hasOtherId;
 		const missedPeers = hasSeveralWriters ? [] : findMissedPeers(this.#linkLines, end);
+		const [clusterId, otherClusterId] = this.#clusterIds;
 		return {
+			...(clusterId !== undefined && otherClusterId === undefined && { clusterId }),
 			...(hasSeveralWriters && { hasSeveralWriters }),
 			...(missedPeers.length > 0 && { missedPeers }),
 			...(this.#memberId !== undefined && { memberId: this.#memberId }),

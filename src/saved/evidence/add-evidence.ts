@@ -1,6 +1,7 @@
 import { parseFiles } from '../../config/parse/parse.ts';
 import { specsOf } from '../../config/parse/specs.ts';
 import type { Collected } from '../../engine/collect.ts';
+import type { Found } from '../../etcd/import/found.ts';
 import { brokenOn } from '../../host/analysis/condition.ts';
 import { machinesOf } from '../../host/analysis/machine.ts';
 import { lookUp } from '../../kubernetes/analysis/lookup.ts';
@@ -13,31 +14,26 @@ import type { LogDigest } from '../../model/log-facts.ts';
 import type { Saved } from '../saved.ts';
 import { readEtcdFacts } from './etcd-facts.ts';
 import { gatherByNode } from './node-evidence.ts';
-import { digestPasted, digestPodErrors, digestRunning } from './pasted-logs.ts';
 import { readOutput, type ReadOutput } from './read-output.ts';
 import { digestRefusedWrites } from './refused-writes.ts';
+import { digestPodErrors, digestRunning } from './running-logs.ts';
 import { makeHosts } from './saved-hosts.ts';
 import { readRowLogs, readSavedPodLogs, readSavedSystemLogs } from './saved-pod-logs.ts';
+import type { ReadLog } from './set-aside.ts';
 
-interface WithEvidence extends Collected {
-	readonly refutedLogs: readonly string[];
-	/** Those that a person has chosen, but that are in no fact. */
-	readonly unrelatedLogs: readonly LogDigest[];
-}
-
-/** Adds to the facts of the objects those of the logs, outputs and files. `now` is the time of collection. */
+/** Adds to the facts of the objects those of the outputs and files, and of the logs that have an owner. `now` is the time of collection. */
 export async function addEvidence(
 	collected: Collected,
 	saved: Saved,
+	answers: readonly Found[],
 	now: number,
 	signal: AbortSignal,
-	isChosen = false,
-): Promise<WithEvidence> {
+): Promise<Collected> {
 	const outputs: ReadOutput[] = [];
 	for (const output of saved.outputs) {
 		outputs.push(await readOutput(output, signal));
 	}
-	const etcd = readEtcdFacts(outputs, now);
+	const etcd = readEtcdFacts(outputs, answers, now);
 	const apiServerMetrics = outputs.findLast(({ metrics }) => metrics?.of === 'api-server')?.metrics?.samples;
 	const known: Partial<Facts> = {
 		...collected.facts,
@@ -61,12 +57,7 @@ export async function addEvidence(
 			: undefined;
 	const rowLogs = await readRowLogs(saved.logs, known, signal);
 	const systemLogs = await readSavedSystemLogs(saved.logs, known, signal);
-	const hasOutputs = hosts.length > 0 || Object.keys(etcd.facts).length > 0;
-	// A collector saves any log. One that a person has chosen is not refuted by a disk or a unit that works.
-	const hasOtherFacts = hasObjects || outputs.some(({ metrics }) => metrics) || (hasOutputs && !isChosen);
-	const { digests, otherError, refuted, unrelated } = await digestPasted(saved, known, { now, hasOtherFacts }, signal);
 	const logs = [
-		...digests.filter(digest => !repeatsOutage(digest, hosts)),
 		...(known.statuses || known.alarms ? [] : await digestRefusedWrites(saved, now, signal)),
 		...(!known.pods && known.nodes?.objects.every(isReady) ? await digestPodErrors(saved, now, signal) : []),
 		...digestRunning(
@@ -83,15 +74,22 @@ export async function addEvidence(
 		...(manifests.length > 0 && { manifests }),
 		...((podLogs ?? rowLogs[0]) && { podLogs: [...(podLogs ?? []), ...rowLogs] }),
 		...(systemLogs.length > 0 && { systemLogs }),
-		...(known.savedObjects && otherError && { savedObjects: { ...known.savedObjects, otherError } }),
 		...(logs.length > 0 && { logs }),
 	};
-	// The errors in the log of a running pod do count.
-	const isLeftOut = (file: string): boolean => systemLogs.every(({ origin }) => origin?.file !== file);
-	const refutedLogs = refuted.filter(isLeftOut);
-	const unrelatedLogs = isChosen ? unrelated.filter(({ document }) => isLeftOut(document)) : [];
 	const gaps = Object.entries({ ...collected.gaps, ...etcd.gaps }).filter(([name]) => !(name in facts));
-	return { ...collected, facts, gaps: Object.fromEntries(gaps), refutedLogs, unrelatedLogs };
+	return { ...collected, facts, gaps: Object.fromEntries(gaps) };
+}
+
+/** Adds the logs that count. Each replaces the few lines that `addEvidence` has picked from it. */
+export function withLogs(facts: Partial<Facts>, kept: readonly ReadLog[]): Partial<Facts> {
+	const added = kept.map(({ digest }) => digest).filter(digest => !repeatsOutage(digest, facts.hosts ?? []));
+	const isPartOf = ({ document, tail = [] }: LogDigest, whole: LogDigest): boolean =>
+		whole.document === document &&
+		tail.some(({ lineNumber }) =>
+			reasonsOf(whole).some(({ messages }) => messages.some(each => each.lineNumber === lineNumber)),
+		);
+	const logs = [...added, ...(facts.logs ?? []).filter(part => !added.some(whole => isPartOf(part, whole)))];
+	return logs.length > 0 ? { ...facts, logs } : facts;
 }
 
 /** That kubectl cannot connect adds nothing to a machine that shows its API server to be down. */

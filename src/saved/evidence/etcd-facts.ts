@@ -6,11 +6,12 @@ import { mayBeForeign, readForeign } from '../../etcd/import/read.ts';
 import type { FactName } from '../../model/facts.ts';
 import type { ReadOutput } from './read-output.ts';
 
-/** The facts in the output of etcdctl and in the metrics of members. */
-export function readEtcdFacts(outputs: readonly ReadOutput[], now: number): Collected {
+/** The facts in the output of etcdctl and in the metrics of members. `answers` were found among the lines of logs. */
+export function readEtcdFacts(outputs: readonly ReadOutput[], answers: readonly Found[], now: number): Collected {
 	const gaps: Collected['gaps'] = {};
 	const found = outputs.flatMap(output => [...readMetrics(output), ...readEtcdctl(output, gaps)]);
-	return { facts: found.length > 0 ? mergeFound(found, now).facts : {}, gaps };
+	const merged = found.length + answers.length > 0 ? mergeFound([...found, ...answers], now) : undefined;
+	return { facts: merged?.facts ?? {}, gaps: { ...(answers.length > 0 && merged?.gaps), ...gaps } };
 }
 
 function readMetrics({ metrics, command, file, node }: ReadOutput): Found[] {

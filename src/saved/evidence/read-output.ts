@@ -43,15 +43,15 @@ const heads = [
 	certificatesHead,
 ];
 
+export function isOutputHead(line: string): boolean {
+	return heads.some(pattern => pattern.test(line));
+}
+
 /** Whether a text that begins like this is output about a machine or about etcd. */
 export function looksLikeOutput(head: string): boolean {
 	const lines = head.split('\n', 12);
 	const isLog = /"level":|\b[IWEF]\d{4} \d\d:/.test(lines[0] ?? '') || parseLogLine(lines[0] ?? '') !== undefined;
-	return (
-		kernelLine.test(lines[0] ?? '') ||
-		lines.some(line => heads.some(pattern => pattern.test(line))) ||
-		(!isLog && mayBeForeign(lines.join('\n')))
-	);
+	return kernelLine.test(lines[0] ?? '') || lines.some(isOutputHead) || (!isLog && mayBeForeign(lines.join('\n')));
 }
 
 /** Of the lines that are kept. `systemctl status --all` has about 1 MiB. */

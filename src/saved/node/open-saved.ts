@@ -96,7 +96,8 @@ async function readListed(listed: Listed, reading: PlacedReading, input: HeldLin
 	const isBundle = texts.some(({ place }) => place.layout);
 	// Collectors copy links to files that they do not copy.
 	const lost = isBundle ? listed.lost : [...listed.lost, ...listed.links];
-	if (first && texts.length === 1 && !isBundle && first.place.role === 'text' && form !== 'folder') {
+	const isTranscript = form !== 'folder' || (etcdFiles.length === 0 && /\.(?:txt|md|out)$/.test(first?.path ?? ''));
+	if (first && texts.length === 1 && !isBundle && first.place.role === 'text' && isTranscript) {
 		using held = first.path === standardInput ? undefined : new HeldLines(reading.lines(first.path, reading.signal));
 		const source = held ?? input;
 		return joinSaved([{ skipped: lost }, source ? await readHeld(first, source, reading) : {}]);

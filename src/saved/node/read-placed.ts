@@ -8,6 +8,8 @@ import { isText, packingOf } from '../../base/packed-form.ts';
 import { isLog } from '../../logs/is-log.ts';
 import { parseLogLine } from '../../logs/log-line.ts';
 import { isLogName } from '../../logs/log-source.ts';
+import { readDeath } from '../../logs/process-death.ts';
+import { programOfLines } from '../../logs/programs.ts';
 import type { Place } from '../layouts/place-files.ts';
 import { resourceAt } from '../layouts/place-resource.ts';
 import { parseStamp } from '../layouts/stamp.ts';
@@ -15,6 +17,7 @@ import { describeUnread, isEmpty, looksLikeObjects, readingObjects } from '../ob
 import { hasClusterData, readLines } from '../read-lines.ts';
 import type { LogOwner, Saved, SavedText } from '../saved.ts';
 import { findContainerLogs } from '../text/container-logs.ts';
+import { reportsFailure } from '../text/troubles.ts';
 import { HeldLines, maxLines } from './held-lines.ts';
 import type { ListedFile, Reading } from './list-files.ts';
 
@@ -26,6 +29,8 @@ export interface PlacedReading extends Reading {
 
 /** A longer text is held in memory only if this much of it shows more than a log. */
 const sampleCharacters = 2 * MiB;
+/** Of a text in a folder, these many lines at each end show whether it has an error. */
+const endLines = 200;
 /** A string of Node.js has at most 512 MiB. */
 export const maxCharacters = 256 * MiB;
 
@@ -135,10 +140,18 @@ async function readFound(file: ListedFile, reading: PlacedReading): Promise<Part
 	using held = new HeldLines(reading.lines(path, reading.signal));
 	const read = await readHeld(file, held, reading);
 	const logs = read.logs?.filter(({ owner }) => owner.pod !== undefined || owner.unit !== undefined) ?? [];
-	if (hasClusterData(read) || logs.length > 0) {
+	if (hasClusterData(read) || logs.length > 0 || (!file.place.layout && isPastedError(path, held.lines))) {
 		return read;
 	}
 	return { ...(isLogFile(file) ? asLog(file, reading) : {}), skipped: read.skipped ?? [] };
+}
+
+/** People save the output of a command under any name. Documents and scripts can quote an error, too. */
+function isPastedError(path: string, lines: readonly string[]): boolean {
+	const ends = lines.length > 2 * endLines ? [...lines.slice(0, endLines), ...lines.slice(-endLines)] : lines;
+	const isOfProgram = (line: string): boolean =>
+		parseLogLine(line) !== undefined || reportsFailure(line) || readDeath(line) !== undefined;
+	return /\.(?:txt|out|err)$/.test(path) && (programOfLines(ends) !== undefined || ends.some(isOfProgram));
 }
 
 /** Reads a text of any kind. A long log is left as a stream. */

@@ -10,9 +10,9 @@ import { ageIn } from './times.ts';
 export function findListsOfOtherClusters(answers: readonly PlacedAnswer[]): PlacedAnswer[] {
 	const others: PlacedAnswer[] = [];
 	let known: readonly KubeObject[] = [];
-	for (const answer of answers.filter(({ listings }) => listings.some(({ kind }) => kind === 'Node'))) {
-		const listed = answer.drafts.map(({ object }) => object);
-		const isAllReady = listed.length > 0 && listed.every(object => object.kind === 'Node' && isReady(object));
+	for (const answer of answers.filter(listsNodes)) {
+		const listed = answer.drafts.map(({ object }) => object).filter(({ kind }) => kind === 'Node');
+		const isAllReady = listed.length > 0 && listed.every(isReady);
 		const wasPartlyReady = known.some(isReady) && !known.every(isReady);
 		// New names are those of nodes that have replaced the others.
 		const hasKnownName = listed.some(later => known.some(({ metadata }) => metadata.name === later.metadata.name));
@@ -24,10 +24,16 @@ export function findListsOfOtherClusters(answers: readonly PlacedAnswer[]): Plac
 		) {
 			others.push(answer);
 		} else {
-			known = listed.filter(({ kind }) => kind === 'Node');
+			known = listed;
 		}
 	}
 	return others;
+}
+
+/** Other text can follow the list without a prompt. */
+function listsNodes({ listings, call, drafts }: PlacedAnswer): boolean {
+	const hasNodes = drafts.some(({ object }) => object.kind === 'Node');
+	return listings.some(({ kind }) => kind === 'Node') || (call?.isComplete === true && hasNodes);
 }
 
 /** No object gets younger. A table rounds its ages. */

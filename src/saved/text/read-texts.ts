@@ -1,8 +1,11 @@
 import type { CopiedLine } from '../../logs/copied-text.ts';
+import { withoutPrefix } from '../../logs/line-prefix.ts';
+import { joinWrapped } from '../../logs/records/wrapped-lines.ts';
 import { findPlace } from '../layouts/place-files.ts';
-import type { LogOwner, Origin, Saved, SavedText } from '../saved.ts';
+import type { LogOwner, Origin, Saved, SavedLog, SavedText } from '../saved.ts';
 import { parseArguments, type Command } from './command.ts';
 import { unitStatusStart } from './find-blocks.ts';
+import { findLogInOutput } from './log-in-output.ts';
 import { listedIn } from './runtime-logs.ts';
 import type { Part } from './split-parts.ts';
 
@@ -30,6 +33,16 @@ export function textOfLines(lines: readonly CopiedLine[], origin: Origin): Saved
 }
 
 const batchLines = 2000;
+
+/** A text that is in memory. */
+export function wholeText(lines: readonly string[], origin: Origin): SavedText {
+	return {
+		origin,
+		async *lines() {
+			yield lines;
+		},
+	};
+}
 
 /** Programs whose output is about a machine. */
 const ofMachine = /^(?:systemctl|service|df|free|date|timedatectl|dmesg|uname|uptime|swapon)$/;
@@ -66,13 +79,27 @@ export function readTexts(part: Part, origin: Origin, host?: string): Partial<Sa
 		words.some(word => word.endsWith('/metrics')) || lines.slice(0, 5).some(line => metric.test(line.text));
 	const isState = words.some(word => ofState.test(`${program} ${word}`)) || listedIn(part).length > 0;
 	if (ofMachine.test(program) || ofEtcd.test(program) || etcdctl >= 0 || isMetrics || isState) {
-		return { outputs: [{ ...text, node, command: command && words.slice(Math.max(0, etcdctl)).join(' ') }] };
+		const typed = command && words.slice(Math.max(0, etcdctl)).join(' ');
+		const own = program === 'systemctl' ? withWholeJournalLines(lines) : lines;
+		return { outputs: [{ ...textOfLines(own, origin), node, command: typed }], logs: logsInOutput(own, origin, typed) };
 	}
 	const isConfiguration = /^\/(?:etc|var\/lib|usr\/lib|lib)\/|\.(?:ya?ml|toml|service|conf|env)$/.test(path);
 	const hasObjects = lines.some(line => /^ {2,6}uid: /.test(line.text));
 	const isFile =
 		program === 'cat' && words.length === 2 && command?.output === 'whole' && isConfiguration && !hasObjects;
 	return isFile ? { files: [{ ...text, node, path }] } : undefined;
+}
+
+/** The status of a unit ends with its journal, whose lines a terminal can have wrapped. */
+function withWholeJournalLines(lines: readonly CopiedLine[]): readonly CopiedLine[] {
+	const start = lines.findIndex(({ text }) => withoutPrefix(text).unit !== undefined);
+	return start < 0 ? lines : [...lines.slice(0, start), ...joinWrapped(lines.slice(start))];
+}
+
+/** At most one. */
+export function logsInOutput(lines: readonly CopiedLine[], origin: Origin, command: string | undefined): SavedLog[] {
+	const own = findLogInOutput(lines, command);
+	return own.length > 0 ? [{ ...textOfLines(own, origin), owner: {} }] : [];
 }
 
 /** The index of its word, also after `kubectl exec`; -1 for another command. */

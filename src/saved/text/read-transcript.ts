@@ -13,7 +13,7 @@ import { latestObjects } from './latest-objects.ts';
 import { findListsOfOtherClusters } from './other-cluster.ts';
 import { placeAnswers } from './place-answers.ts';
 import { readObjectsIn, type Answer } from './read-objects-in.ts';
-import { readTexts, takeUnitStatuses, textOfLines } from './read-texts.ts';
+import { logsInOutput, readTexts, takeUnitStatuses, textOfLines, wholeText } from './read-texts.ts';
 import { withContainerOwners } from './runtime-logs.ts';
 import { splitParts, type Part } from './split-parts.ts';
 import { withDates } from './times.ts';
@@ -56,7 +56,10 @@ export function readTranscript(lines: readonly string[], origin: Origin, hint: T
 			const answer = readObjectsIn(part, call, origin, shown);
 			const { statuses, rest } = takeUnitStatuses(answer.rest);
 			const node = part.command?.host ?? hint.node;
-			texts.push({ outputs: statuses.map(own => ({ ...textOfLines(own, origin), node, command: undefined })) });
+			texts.push({
+				outputs: statuses.map(own => ({ ...textOfLines(own, origin), node, command: undefined })),
+				logs: statuses.flatMap(own => logsInOutput(own, origin, undefined)),
+			});
 			found.push({ ...answer, rest });
 			ofMachines.push(statuses.flat());
 		}
@@ -64,7 +67,7 @@ export function readTranscript(lines: readonly string[], origin: Origin, hint: T
 	const { now, isClockRead, answers } = dateAnswers(placeAnswers(found, hint.namespace));
 	const ofOtherClusters = findListsOfOtherClusters(answers);
 	const drafts = withEventMessages(latestObjects(answers.filter(answer => !ofOtherClusters.includes(answer))));
-	const unread = findUnreadLines(answers, drafts);
+	const { unread, ended: endedErrors } = findUnreadLines(answers, drafts);
 	const unreadOutput = answers.flatMap(findUnreadOutput);
 	const chosen = current.filter(part => isChosen(part, drafts.length > 0));
 	const named = numbersOf(unreadOutput);
@@ -77,6 +80,9 @@ export function readTranscript(lines: readonly string[], origin: Origin, hint: T
 		...chosen.flatMap(part => part.lines.filter(({ number }) => events.has(number))),
 	];
 	const kept = new Set(current.map(({ head }) => head));
+	const ended = parts.filter(part => !kept.has(part.head));
+	const endedLines = numbersOf(ended.flatMap(part => part.lines));
+	const withoutEnded = (): string[] => lines.map((line, index) => (endedLines.has(index + 1) ? '' : line));
 	const lineOf = ({ number }: CopiedLine): number => origin.line + number - 1;
 	return joinSaved([
 		{
@@ -98,9 +104,11 @@ export function readTranscript(lines: readonly string[], origin: Origin, hint: T
 		{
 			objects: drafts.map(draft => draft.saved ?? savedObjectOf(draft, origin, now)),
 			listings: answers.flatMap(({ listings }) => listings),
-			ended: parts
-				.filter(part => !kept.has(part.head))
-				.flatMap(part => part.lines.map(line => ({ file: origin.file, line: lineOf(line) }))),
+			ended: [...ended.flatMap(part => part.lines[0] ?? []), ...endedErrors].map(line => ({
+				file: origin.file,
+				line: lineOf(line),
+			})),
+			wholeTexts: drafts.length > 0 ? [] : [wholeText(withoutEnded(), origin)],
 			collectedAt: isClockRead && drafts.some(({ saved }) => !saved) ? now : undefined,
 			skipped: unreadOutput.map(line =>
 				t('{0}:{1}: this output was not read. Save these objects with `-o yaml`.', origin.file, lineOf(line)),

@@ -47,6 +47,10 @@ export function findFailedStart({ owner, lines }: Part): CopiedLine[] {
 	return last?.text.includes('Exiting due to') ? [last] : [];
 }
 
+export function reportsFailure(line: string): boolean {
+	return failure.test(line);
+}
+
 /** Only an error is quoted. A table or the status of another program can have secrets in any form. */
 export function quoteTrouble({ text }: CopiedLine): string | undefined {
 	return failure.test(text) ? text : /Exiting due to [A-Z_]+.*/.exec(text)?.[0];

@@ -1,6 +1,7 @@
 import { keyOf } from '../../kubernetes/analysis/lookup.ts';
 import { successes } from '../../kubernetes/analysis/recovery.ts';
 import type { CopiedLine } from '../../logs/copied-text.ts';
+import { isErrorText } from '../../logs/log-line.ts';
 import { fieldOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import type { Draft } from './draft.ts';
 import { subjectOf } from './event-messages.ts';
@@ -16,6 +17,8 @@ const failedTry =
 /** Errors that an answer of the cluster has ended. */
 const failedConnection =
 	/^\s*(?:The connection to the server|Unable to connect to the server|error: You must be logged in|E\d{4} .*couldn't get current server API group list)/;
+/** Each node runs the same `kubeadm join`, and the next look at a log shows other lines. */
+const unrepeatable = /^(?:kubeadm|cat|tail|head|grep|less)\b|\blogs\b/;
 const notice = /^\s*Warning: .*deprecated/;
 
 /** A component or the administrator of kubeadm should never be refused. */
@@ -34,8 +37,33 @@ function findQuotes(events: readonly KubeObject[]): (line: CopiedLine) => boolea
 	return ({ text }) => text.trim().length >= shortestQuote && all.includes(text.trim());
 }
 
-/** The lines that are left for the rules of logs, with the prompts that say whose output they are. */
-export function findUnreadLines(answers: readonly PlacedAnswer[], objects: readonly Draft[]): CopiedLine[] {
+/** For each answer, the lines of an error that a later command has ended. `lastAnswer` is the last one that shows objects. */
+function findEndedErrors(answers: readonly PlacedAnswer[], lastAnswer: number): (readonly CopiedLine[])[] {
+	const answeringHost = answers[lastAnswer]?.part.command?.host;
+	const keyOfCommand = ({ part: { command } }: PlacedAnswer): string | undefined =>
+		command && !unrepeatable.test(command.words.join(' ')) ? `${command.host} ${command.words.join(' ')}` : undefined;
+	const lastRuns = new Map(answers.map(answer => [keyOfCommand(answer), answer]));
+	const hasError = ({ rest }: PlacedAnswer): boolean => rest.some(({ text }) => isErrorText(text));
+	return answers.map((answer, index) => {
+		const lastRun = keyOfCommand(answer) === undefined ? answer : (lastRuns.get(keyOfCommand(answer)) ?? answer);
+		if (lastAnswer >= 0 && lastRun !== answer && hasError(answer) && !hasError(lastRun)) {
+			return answer.rest.filter(({ text }) => text.trim() !== '');
+		}
+		// Another host has its own kubeconfig and network path.
+		const { host = answeringHost } = answer.part.command ?? {};
+		const isAnswered = index < lastAnswer && host === (answeringHost ?? host);
+		return isAnswered ? answer.rest.filter(({ text }) => failedConnection.test(text)) : [];
+	});
+}
+
+interface UnreadLines {
+	/** Left for the rules of logs, with the prompts that say whose output they are. */
+	readonly unread: CopiedLine[];
+	/** The last line of each error that a later command has ended. */
+	readonly ended: CopiedLine[];
+}
+
+export function findUnreadLines(answers: readonly PlacedAnswer[], objects: readonly Draft[]): UnreadLines {
 	const lastAnswer = answers.findLastIndex(({ drafts, empty }) => drafts.length > 0 || empty);
 	const recovered = findRecovered(answers, objects);
 	const known = new Set([...objects.map(({ object }) => keyOf(object)), ...recovered.keys]);
@@ -73,22 +101,30 @@ export function findUnreadLines(answers: readonly PlacedAnswer[], objects: reado
 		!isListed(object) &&
 		!hasEnded(object);
 	const isQuoted = findQuotes([...events.values()].flat());
-	const lines = answers.flatMap(({ part, call, rest, drafts }, index) => {
+	const failures = findEndedErrors(answers, lastAnswer);
+	const ended = new Set(failures.flat());
+	const lines = answers.flatMap(({ part, call, rest, drafts }) => {
 		const isRead = /^(?:get|describe|logs|events|exec|delete|edit|top|explain)$/.test(call?.verb ?? 'get');
 		const isNoise = ({ text }: CopiedLine): boolean =>
-			lastAnswer >= 0 &&
-			((isRead && (failedTry.test(text) || isLimitedUser(text))) ||
-				notice.test(text) ||
-				(index < lastAnswer && failedConnection.test(text)));
+			lastAnswer >= 0 && ((isRead && (failedTry.test(text) || isLimitedUser(text))) || notice.test(text));
 		const isRemark = !part.command && part.lines.length <= longestRemark;
 		const orphans = new Set(drafts.filter(isOrphan).map(({ line }) => line));
 		const own = [
-			...rest.filter(line => !isNoise(line) && !recovered.isMentioned(line) && !(isRemark && isQuoted(line))),
+			...rest.filter(
+				line => !isNoise(line) && !ended.has(line) && !recovered.isMentioned(line) && !(isRemark && isQuoted(line)),
+			),
 			...part.lines.filter(({ number }) => orphans.has(number)),
 		];
 		const hasText = own.some(({ text }) => text.trim() !== '');
-		return hasText ? [...(part.head ? [part.head] : []), ...own.sort((a, b) => a.number - b.number)] : [];
+		// A text below the objects was pasted there, and is not from kubectl.
+		const isBelow =
+			drafts.length > 0 && orphans.size === 0 && rest.every(({ number }) => number > (drafts[0]?.line ?? 0));
+		const head = part.head && isBelow ? { ...part.head, text: '$' } : part.head;
+		return hasText ? [...(head ? [head] : []), ...own.sort((a, b) => a.number - b.number)] : [];
 	});
 	const isText = ({ text }: CopiedLine): boolean => text.trim() !== '';
-	return lines.slice(Math.max(0, lines.findIndex(isText)), lines.findLastIndex(isText) + 1);
+	return {
+		unread: lines.slice(Math.max(0, lines.findIndex(isText)), lines.findLastIndex(isText) + 1),
+		ended: failures.flatMap(own => own.slice(-1)),
+	};
 }

@@ -1,4 +1,6 @@
 import type { CopiedLine } from '../../logs/copied-text.ts';
+import { withoutPrefix } from '../../logs/line-prefix.ts';
+import { parseLogLine } from '../../logs/log-line.ts';
 import type { Answer } from './read-objects-in.ts';
 import { columnsIn } from './table.ts';
 import { canShowFault, isHeader, isOfObjects } from './unknown-table.ts';
@@ -13,7 +15,7 @@ const ofAccess = /^(?:PolicyRule|Role):\s*$/;
 /** The first line of each output of `kubectl get` and `describe` that was not read as objects, and that can show a fault. */
 export function findUnreadOutput(answer: Answer): CopiedLine[] {
 	const { call, drafts, documents, empty, rest } = answer;
-	const lines = rest.filter(({ text }) => text.trim() !== '' && !message.test(text));
+	const lines = rest.filter(({ text }) => text.trim() !== '' && !message.test(text) && !isOfLog(text));
 	const output = call?.flags.get('output') ?? 'wide';
 	const isRead = drafts.length > 0 || documents.length > 0 || empty !== undefined;
 	const hasTable = output === 'wide' && lines.some(isHeader);
@@ -29,6 +31,10 @@ export function findUnreadOutput(answer: Answer): CopiedLine[] {
 			? (isAsked(answer) || isOfObjects(line)) && canShowFault(lines, index)
 			: rows.has(line.number - 1) && columnsIn(line.text).length > 2,
 	);
+}
+
+function isOfLog(text: string): boolean {
+	return withoutPrefix(text).unit !== undefined || parseLogLine(text) !== undefined;
 }
 
 function isAsked({ call }: Answer): boolean {

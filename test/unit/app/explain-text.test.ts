@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { explainText, mayBeExplained } from '../../../src/app/explain-text.ts';
+import { explainCopied, mayBeExplained } from '../../../src/app/explain-text.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf, type Report } from '../../../src/engine/report.ts';
 import { digestLines } from '../../../src/logs/log-of.ts';
@@ -11,8 +11,8 @@ import { now } from '../../support/facts.ts';
 import { runInProcess, type Printed } from '../../support/run-in-process.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
-const explained = (...lines: readonly string[]): Report =>
-	explainText(lines.join('\n'), 'paste', { settings: defaultSettings, targets: {}, now });
+const explained = (...lines: readonly string[]): Promise<Report> =>
+	explainCopied(lines.join('\n'), 'paste', { settings: defaultSettings, targets: {}, now });
 const klog = (level: string, message: string): string => `${level}1112 09:14:10.521988    2149 server.go:1] ${message}`;
 const starts = klog('I', '"Kubelet version" kubeletVersion="v1.34.3"');
 const started = klog('I', '"Started kubelet"');
@@ -26,9 +26,9 @@ function inspected(files: Readonly<Record<string, string>>, ...args: readonly st
 }
 
 describe('standard input', () => {
-	it('has a name in sentences, and is "-" as a path', () => {
+	it('has a name in sentences, and is "-" as a path', async () => {
 		for (const text of [`${starts}\n${odd}`, klog('F', 'unknown flag: --nope'), 'milk']) {
-			const report = explainText(text, '-', { settings: defaultSettings, targets: {}, now });
+			const report = await explainCopied(text, '-', { settings: defaultSettings, targets: {}, now });
 			const printed = toFindingsText(report, { details: true });
 			assert.match(printed, /Standard input/);
 			assert.doesNotMatch(printed, /(?:^|[\s(])-[\s:,)]/);
@@ -58,10 +58,10 @@ describe('the verdict on a text', () => {
 		assert.equal((await inspected(files, '--fail-on', 'never')).code, 0);
 	});
 
-	it('does not pass checks of etcd for another program, or any check for unknown text', () => {
-		const disk = explained(starts, started).verdicts.find(({ check }) => check === 'log/slow-disk');
+	it('does not pass checks of etcd for another program, or any check for unknown text', async () => {
+		const disk = (await explained(starts, started)).verdicts.find(({ check }) => check === 'log/slow-disk');
 		assert.equal(disk?.verdict.kind, 'notApplicable');
-		const { isUnexplained, verdicts } = explained('milk', '', 'eggs');
+		const { isUnexplained, verdicts } = await explained('milk', '', 'eggs');
 		assert.deepEqual([isUnexplained, verdicts.filter(({ verdict }) => verdict.kind === 'passed')], [true, []]);
 	});
 });
@@ -100,8 +100,8 @@ describe('a copied text', () => {
 		assert.ok(tail.length < 400);
 	});
 
-	it('is linted where it is configuration, with the lines of the copy', () => {
-		const report = explained(
+	it('is linted where it is configuration, with the lines of the copy', async () => {
+		const report = await explained(
 			...['> $ hostname', '> cp-1', '> $ cat /var/lib/kubelet/config.yaml'],
 			...['> apiVersion: kubelet.config.k8s.io/v1beta1', '> kind: KubeletConfiguration', '> cgroupDrivr: systemd'],
 		);
@@ -109,13 +109,13 @@ describe('a copied text', () => {
 		assert.deepEqual([found?.location?.file, found?.location?.line], ['paste', 6]);
 	});
 
-	it('is judged as the state of a cluster where it is an answer of etcd', () => {
-		const report = explained('$ etcdctl alarm list', 'memberID:10276657743932975437 alarm:NOSPACE');
+	it('is judged as the state of a cluster where it is an answer of etcd', async () => {
+		const report = await explained('$ etcdctl alarm list', 'memberID:10276657743932975437 alarm:NOSPACE');
 		assert.ok(findingsOf(report).some(({ check }) => check === 'etcd/alarm-nospace'));
 	});
 
-	it('is one run of logs, answers of etcd and configuration', () => {
-		const report = explained(
+	it('is one run of logs, answers of etcd and configuration', async () => {
+		const report = await explained(
 			...['$ etcdctl alarm list', 'memberID:10276657743932975437 alarm:NOSPACE'],
 			...[
 				'$ cat config.yaml',
@@ -131,11 +131,11 @@ describe('a copied text', () => {
 		assert.equal(new Set(report.verdicts.map(({ check }) => check)).size, report.verdicts.length);
 	});
 
-	it('is not without a known cause if its configuration has an error', () => {
+	it('is not without a known cause if its configuration has an error', async () => {
 		const file = ['$ cat config.yaml', 'apiVersion: kubelet.config.k8s.io/v1beta1', 'kind: KubeletConfiguration'];
 		const log = ['$ journalctl -u kubelet', starts, odd];
-		assert.equal(explained(...file, ...log).isUnexplained, true);
-		assert.equal(explained(...file, 'maxPods: many', ...log).isUnexplained, undefined);
+		assert.equal((await explained(...file, ...log)).isUnexplained, true);
+		assert.equal((await explained(...file, 'maxPods: many', ...log)).isUnexplained, undefined);
 	});
 
 	it('keeps lines apart that only happen to be equally long', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { explainText } from '../../../src/app/explain-text.ts';
+import { explainCopied } from '../../../src/app/explain-text.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { unquotedLines } from '../../../src/logs/copied-text.ts';
@@ -37,8 +37,8 @@ const forms: Readonly<Record<string, Form>> = {
 };
 
 /** Without the name of the program, which added lines can change. */
-function causeOf(lines: readonly string[], name: string): string | undefined {
-	const report = explainText(lines.join('\n'), name, { settings: defaultSettings, targets: {}, now });
+async function causeOf(lines: readonly string[], name: string): Promise<string | undefined> {
+	const report = await explainCopied(lines.join('\n'), name, { settings: defaultSettings, targets: {}, now });
 	const [first] = explain(report).causes;
 	return first && `${first.cause}: ${first.title}`;
 }
@@ -51,19 +51,22 @@ const texts = caseTexts.map(each => ({
 
 describe('the cause in a copied text', () => {
 	let causes: (string | undefined)[] = [];
-	before(() => {
-		causes = texts.map(({ lines, file }) => causeOf(lines, file));
+	before(async () => {
+		causes = await Promise.all(texts.map(({ lines, file }) => causeOf(lines, file)));
 		assert.ok(causes.filter(Boolean).length >= 25);
 	});
 
 	for (const [title, form] of Object.entries(forms)) {
-		it(`is the same ${title}`, () => {
-			const changed = texts.flatMap(({ name, file, lines }, index) => {
-				const cause = causeOf(form(lines), file);
+		it(`is the same ${title}`, async () => {
+			const found = await Promise.all(texts.map(({ lines, file }) => causeOf(form(lines), file)));
+			const changed = texts.flatMap(({ name }, index) => {
+				const cause = found[index];
 				// Only among the lines of a component is a bare "Error:" its end.
 				const isNowAnEnd =
 					title === 'among retries' && name === 'runtime-refuses-capability' && cause?.startsWith('log/process-ended');
-				return cause === causes[index] || isNowAnEnd ? [] : [`${name}: ${causes[index]} → ${cause}`];
+				// Only logs are unpacked from a string, not tables.
+				const isTable = title === 'in a JSON string' && /^(?:kubernetes|host)\//.test(causes[index] ?? '');
+				return cause === causes[index] || isNowAnEnd || isTable ? [] : [`${name}: ${causes[index]} → ${cause}`];
 			});
 			assert.deepEqual(changed, []);
 		});

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { explainText } from '../../../src/app/explain-text.ts';
+import { explainCopied } from '../../../src/app/explain-text.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { decideVerdict } from '../../../src/engine/verdict.ts';
 import { withReasonLocations } from '../../../src/saved/evidence/locate-in-logs.ts';
@@ -7,8 +7,8 @@ import { digestLines } from '../../../src/logs/log-of.ts';
 import { toFindingsText } from '../../../src/report/text.ts';
 import { foreignIn, type InstallationName } from '../../support/installations.ts';
 
-function judge(lines: readonly string[]) {
-	const report = explainText(lines.join('\n'), 'paste', { settings: defaultSettings, targets: {}, now: 0 });
+async function judge(lines: readonly string[]) {
+	const report = await explainCopied(lines.join('\n'), 'paste', { settings: defaultSettings, targets: {}, now: 0 });
 	const { causes } = decideVerdict(report, { source: 'files' }).explained;
 	return {
 		causes: causes.map(({ because }) => because),
@@ -30,39 +30,39 @@ describe('A server that has started', () => {
 	const started = logrus('k3s', 'info', 'k3s is up and running');
 	const failing = (msg: string) => [started, ...minutes.map(minute => logrus('k3s', 'error', msg, minute))];
 
-	it('is not called healthy while an unknown error recurs', () => {
+	it('is not called healthy while an unknown error recurs', async () => {
 		assert.match(
-			judge(failing('never seen before')).text,
+			(await judge(failing('never seen before'))).text,
 			/^Quorum does not know.*:5, k3s reports: never seen before.*k3s runs, but/,
 		);
 	});
 
-	it('is healthy if that error has ended, was logged once, or is about one workload', () => {
+	it('is healthy if that error has ended, was logged once, or is about one workload', async () => {
 		for (const lines of [
 			[...failing('never seen before'), logrus('k3s', 'info', 'Tunnel is open', 30)],
 			failing('never seen before').slice(0, 2),
 			failing('error syncing pod shop/cart: never seen before'),
 		]) {
-			assert.match(judge(lines).text, /^No problems found/);
+			assert.match((await judge(lines)).text, /^No problems found/);
 		}
 	});
 
-	it('is not called healthy in an excerpt of slow requests, but is with one among other lines', () => {
+	it('is not called healthy in an excerpt of slow requests, but is with one among other lines', async () => {
 		const slow = etcd(1, 'warn', 'apply request took too long');
-		assert.match(judge([started, slow]).text, /^warning .*log\/slow-requests/);
-		assert.deepEqual(judge([logrus('k3s', 'info', 'Slow SQL (total time: 4s): SELECT 1')]).causes, [
+		assert.match((await judge([started, slow])).text, /^warning .*log\/slow-requests/);
+		assert.deepEqual((await judge([logrus('k3s', 'info', 'Slow SQL (total time: 4s): SELECT 1')])).causes, [
 			'the SQL datastore of K3s is slow',
 		]);
 		const routine = minutes.map(minute => logrus('k3s', 'info', 'Tunnel is open', minute));
-		assert.match(judge([started, slow, ...routine]).text, /^No problems found/);
+		assert.match((await judge([started, slow, ...routine])).text, /^No problems found/);
 	});
 
-	it('keeps its files if SQLite fails, which is not blamed for an application', () => {
+	it('keeps its files if SQLite fails, which is not blamed for an application', async () => {
 		const damaged = 'error while range on /registry/pods/ : database disk image is malformed';
-		const { causes, action } = judge(failing(damaged));
+		const { causes, action } = await judge(failing(damaged));
 		assert.deepEqual(causes, ['the SQLite datastore of K3s is damaged']);
 		assert.match(action, /Do not delete state\.db/);
-		assert.deepEqual(judge(['error: cannot load users: database disk image is malformed']).causes, []);
+		assert.deepEqual((await judge(['error: cannot load users: database disk image is malformed'])).causes, []);
 	});
 });
 
@@ -77,16 +77,16 @@ describe('A member whose peers are not reachable', () => {
 		logrus('k3s', 'info', 'Failed to test data store connection: context deadline exceeded', minute),
 	]);
 
-	it('has no quorum if it elects in vain, which is the one cause and names each peer', () => {
-		const { causes, action } = judge(alone);
+	it('has no quorum if it elects in vain, which is the one cause and names each peer', async () => {
+		const { causes, action } = await judge(alone);
 		assert.equal(causes.length, 1);
 		assert.match(causes[0], /^K3s has no quorum, because .*0\.2:2380 .*no route.*0\.3:2380 .*refused$/);
 		assert.match(action, /Check whether etcd runs.*only if a majority is lost for good.*quorum recover assess/s);
 	});
 
-	it('gets no advice to recover for one peer, also while it elects a new leader', () => {
+	it('gets no advice to recover for one peer, also while it elects a new leader', async () => {
 		const election = etcd(4, 'info', 'a1 is starting a new election at term 4');
-		const { causes, action } = judge([...minutes.map(minute => probe(minute, 2, 'no route to host')), election]);
+		const { causes, action } = await judge([...minutes.map(minute => probe(minute, 2, 'no route to host')), election]);
 		assert.deepEqual(causes, ['10.0.0.2:2380 is not reachable: no route to host']);
 		assert.doesNotMatch(action, /recover/i);
 	});
@@ -180,8 +180,8 @@ describe('The log of a distribution', () => {
 		['openshift', [klog('kubenswrapper', 'NetworkPluginNotReady')], /no network plugin/, /Do not install another/],
 	];
 	for (const [name, lines, cause, shows] of faults) {
-		it(`names the cause, and what to do on ${name}: ${cause.source}`, () => {
-			const { causes, action, text } = judge(lines);
+		it(`names the cause, and what to do on ${name}: ${cause.source}`, async () => {
+			const { causes, action, text } = await judge(lines);
 			assert.equal(causes.length, 1, text);
 			assert.match(causes[0], cause);
 			assert.match(text, shows);
@@ -189,8 +189,8 @@ describe('The log of a distribution', () => {
 		});
 	}
 
-	it('of K3s or RKE2 gets no plan for a plain member, and says that its steps are for K3s', () => {
-		const { action } = judge([
+	it('of K3s or RKE2 gets no plan for a plain member, and says that its steps are for K3s', async () => {
+		const { action } = await judge([
 			`time="${time(0)}" level=info msg="Managed etcd cluster bootstrap already complete and initialized"`,
 			JSON.stringify({ level: 'fatal', msg: 'failed to read WAL, cannot be repaired', error: 'walpb: crc mismatch' }),
 		]);
@@ -198,9 +198,9 @@ describe('The log of a distribution', () => {
 		assert.doesNotMatch(action, /quorum member (?:replace|add)/);
 	});
 
-	it('names the line of an exit that no rule explains', () => {
+	it('names the line of an exit that no rule explains', async () => {
 		const lines = [logrus('k3s', 'fatal', 'never seen before'), journal('systemd', 'Failed to start k3s.')];
-		const report = explainText(lines.join('\n'), 'k3s.log', { settings: defaultSettings, targets: {}, now: 0 });
+		const report = await explainCopied(lines.join('\n'), 'k3s.log', { settings: defaultSettings, targets: {}, now: 0 });
 		const { causes = [] } = withReasonLocations(report, [digestLines(lines, 'k3s.log')]);
 		assert.deepEqual(
 			causes.map(({ location }) => [location?.file, location?.line]),
@@ -208,20 +208,22 @@ describe('The log of a distribution', () => {
 		);
 	});
 
-	it('of CRI-O has its level, although its time has a space', () => {
+	it('of CRI-O has its level, although its time has a space', async () => {
 		const line = journal('crio', 'time="2026-03-02 10:00:00.123456789Z" level=fatal msg="never seen before"');
-		assert.deepEqual(judge([line]).causes, ['crio stopped: never seen before']);
+		assert.deepEqual((await judge([line])).causes, ['crio stopped: never seen before']);
 	});
 
-	it('of Talos does not end with an error that a controller lists and retries', () => {
+	it('of Talos does not end with an error that a controller lists and retries', async () => {
 		const error = JSON.stringify({ error: '1 error(s) occurred:\n\terror getting node: never seen before' });
-		const { causes, text } = judge(minutes.map(() => `[talos] controller failed ${error}`));
+		const { causes, text } = await judge(minutes.map(() => `[talos] controller failed ${error}`));
 		assert.deepEqual(causes, []);
 		assert.match(text, /controller failed.*never seen before/);
 	});
 
-	it('shows no secret from any line of a message', () => {
-		const { text } = judge([logrus('k3s', 'fatal', 'cannot use the settings:\npassword: hunter22\nnode-name: s1')]);
+	it('shows no secret from any line of a message', async () => {
+		const { text } = await judge([
+			logrus('k3s', 'fatal', 'cannot use the settings:\npassword: hunter22\nnode-name: s1'),
+		]);
 		assert.match(text, /cannot use the settings.*node-name: s1/);
 		assert.doesNotMatch(text, /hunter22/);
 	});

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
-import { explainText } from '../../../src/app/explain-text.ts';
+import { explainCopied } from '../../../src/app/explain-text.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { decideVerdict } from '../../../src/engine/verdict.ts';
 import { topics } from '../../../src/logs/rules/topics.ts';
 import { toFindingsText } from '../../../src/report/text.ts';
 import { now } from '../../support/facts.ts';
 
-function judged(...lines: readonly string[]) {
-	const report = explainText(lines.join('\n'), 'paste', { settings: defaultSettings, targets: {}, now });
+async function judged(...lines: readonly string[]) {
+	const report = await explainCopied(lines.join('\n'), 'paste', { settings: defaultSettings, targets: {}, now });
 	const { exitCode, explained } = decideVerdict(report, { source: 'files' });
 	return { exitCode, causes: explained.causes.map(({ because }) => because), text: toFindingsText(report, {}) };
 }
@@ -36,42 +36,44 @@ describe('A message that has a check and a remedy, but no explanation of its own
 		[etcd(0, 'warn', 'found hash mismatch'), 'the members of etcd have different data', 'Stop writes', 1],
 		[etcd(0, 'warn', 'serving /health false; no leader'), 'the health checks of etcd fail', 'other log lines', 1],
 	] as const) {
-		it(`is the cause: ${line.slice(-50)}`, () => {
-			const result = judged(line);
+		it(`is the cause: ${line.slice(-50)}`, async () => {
+			const result = await judged(line);
 			assert.deepEqual([result.causes, result.exitCode], [[because], exitCode]);
 			assert.match(result.text, new RegExp(`^Cause: ${because}\\.[^]*${remedy}`));
 		});
 	}
 
-	it('is a cause in the log of a running member only if it persists until the end', () => {
-		assert.equal(judged(ready(0), ...often(drift)).causes.length, 1);
-		assert.deepEqual(judged(ready(0), drift(1)).causes, []);
-		assert.deepEqual(judged(ready(0), ...often(drift), etcd(3600, 'info', 'saved snapshot')).causes, []);
+	it('is a cause in the log of a running member only if it persists until the end', async () => {
+		assert.equal((await judged(ready(0), ...often(drift))).causes.length, 1);
+		assert.deepEqual((await judged(ready(0), drift(1))).causes, []);
+		assert.deepEqual((await judged(ready(0), ...often(drift), etcd(3600, 'info', 'saved snapshot'))).causes, []);
 	});
 
-	it('is no cause if healthy members log it, too', () => {
+	it('is no cause if healthy members log it, too', async () => {
 		const probed = (second: number) => etcd(second, 'warn', 'rejected connection on client endpoint', { error: 'EOF' });
 		const slow = (second: number) => etcd(second, 'warn', 'apply request took too long');
 		const lost = etcd(2, 'warn', 'lost TCP streaming connection with remote peer');
-		assert.deepEqual(judged(ready(0), ...often(probed), ...often(slow)).causes, []);
+		assert.deepEqual((await judged(ready(0), ...often(probed), ...often(slow))).causes, []);
 		assert.deepEqual(
-			judged(ready(0), etcd(1, 'info', 'received signal; shutting down'), lost).causes.filter(each =>
+			(await judged(ready(0), etcd(1, 'info', 'received signal; shutting down'), lost)).causes.filter(each =>
 				each.includes('peer'),
 			),
 			[],
 		);
-		assert.deepEqual(judged(etcd(0, 'warn', 'unrecognized environment variable')).causes, []);
+		assert.deepEqual((await judged(etcd(0, 'warn', 'unrecognized environment variable'))).causes, []);
 	});
 
-	it('gives way to a message that says more', () => {
-		assert.deepEqual(judged(drift(0), etcd(1, 'panic', 'walpb: crc mismatch')).causes, [
+	it('gives way to a message that says more', async () => {
+		assert.deepEqual((await judged(drift(0), etcd(1, 'panic', 'walpb: crc mismatch'))).causes, [
 			'the data directory of this member is damaged',
 		]);
 	});
 
-	it('is no second cause beside the error that ended the program', () => {
-		assert.deepEqual(judged(drift(0), etcd(1, 'panic', 'never seen')).causes, ['this member stopped: never seen']);
-		assert.deepEqual(judged(drift(0), etcd(1, 'panic', 'unexpected committed entry index')).causes, [
+	it('is no second cause beside the error that ended the program', async () => {
+		assert.deepEqual((await judged(drift(0), etcd(1, 'panic', 'never seen'))).causes, [
+			'this member stopped: never seen',
+		]);
+		assert.deepEqual((await judged(drift(0), etcd(1, 'panic', 'unexpected committed entry index'))).causes, [
 			'the Raft state of this member is inconsistent',
 		]);
 	});
@@ -86,23 +88,26 @@ describe('A message that has a check and a remedy, but no explanation of its own
 });
 
 describe('A cause in a copied text', () => {
-	it('gives exit code 1 if it says "act now", also without a finding that is an error', () => {
-		const { text, exitCode } = judged(
+	it('gives exit code 1 if it says "act now", also without a finding that is an error', async () => {
+		const { text, exitCode } = await judged(
 			'rpc error: code = Unavailable desc = connection error: desc = "transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority"',
 		);
 		assert.match(text, /act now/);
 		assert.equal(exitCode, 1);
 	});
 
-	it('has the name of its fault as its title', () => {
-		assert.match(judged(etcd(0, 'panic', 'walpb: crc mismatch')).text, /^1\. Data is damaged \(/m);
-		assert.match(judged(etcd(0, 'fatal', 'read /a/b: input/output error')).text, /^1\. Disk fails or is read-only \(/m);
+	it('has the name of its fault as its title', async () => {
+		assert.match((await judged(etcd(0, 'panic', 'walpb: crc mismatch'))).text, /^1\. Data is damaged \(/m);
+		assert.match(
+			(await judged(etcd(0, 'fatal', 'read /a/b: input/output error'))).text,
+			/^1\. Disk fails or is read-only \(/m,
+		);
 	});
 
-	it('tells the load balancer of a K3s agent from its server, and has no stray quote', () => {
-		const causesFor = (address: string) =>
-			judged(`k3s[1]: msg="failed to get CA certs: Get \\"https://${address}/cacerts\\": EOF"`).causes;
-		assert.deepEqual(causesFor('127.0.0.1:6444'), ['the load balancer of K3s on this node reaches no server']);
-		assert.deepEqual(causesFor('10.0.0.1:6443'), ['K3s cannot reach https://10.0.0.1:6443: EOF']);
+	it('tells the load balancer of a K3s agent from its server, and has no stray quote', async () => {
+		const causesFor = async (address: string) =>
+			(await judged(`k3s[1]: msg="failed to get CA certs: Get \\"https://${address}/cacerts\\": EOF"`)).causes;
+		assert.deepEqual(await causesFor('127.0.0.1:6444'), ['the load balancer of K3s on this node reaches no server']);
+		assert.deepEqual(await causesFor('10.0.0.1:6443'), ['K3s cannot reach https://10.0.0.1:6443: EOF']);
 	});
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { explainText } from '../../../src/app/explain-text.ts';
+import { explainCopied } from '../../../src/app/explain-text.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/report.ts';
 
@@ -13,7 +13,7 @@ function word(index: number): string {
 }
 
 describe('a long log of a kubelet that works', () => {
-	it('has no error for what ended an hour ago, however many other kinds of warnings it has', () => {
+	it('has no error for what ended an hour ago, however many other kinds of warnings it has', async () => {
 		const backOff =
 			'"Error syncing pod, skipping" err="failed to \\"StartContainer\\" for \\"kube-scheduler\\" with CrashLoopBackOff: \\"back-off 10s restarting failed container=kube-scheduler pod=kube-scheduler-cp1_kube-system(1)\\""';
 		const lines = [
@@ -23,7 +23,11 @@ describe('a long log of a kubelet that works', () => {
 			...[21, 22, 23].map(second => line(second, 'E', '"Failed to update lease" err="etcdserver: request timed out"')),
 			...Array.from({ length: 1200 }, (_, index) => line(30 + 3 * index, 'I', '"SyncLoop (PLEG): event for pod"')),
 		];
-		const report = explainText(lines.join('\n'), 'kubelet.log', { settings: defaultSettings, targets: {}, now: 0 });
+		const report = await explainCopied(lines.join('\n'), 'kubelet.log', {
+			settings: defaultSettings,
+			targets: {},
+			now: 0,
+		});
 		assert.deepEqual(
 			findingsOf(report)
 				.filter(({ check }) => check === 'log/container-restarting' || check === 'log/no-leader')

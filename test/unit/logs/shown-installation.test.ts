@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { explainText } from '../../../src/app/explain-text.ts';
+import { explainCopied } from '../../../src/app/explain-text.ts';
 import { diagnoseSaved } from '../../../src/app/saved/diagnose-saved.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { openSaved } from '../../../src/saved/node/open-saved.ts';
@@ -108,8 +108,8 @@ describe('The installation that a text shows', () => {
 		],
 	];
 	for (const [name, text, cause, remedy] of faults) {
-		it(`decides the remedy on ${name}: ${cause.source}`, () => {
-			const { causes = [] } = explainText(text, 'a.txt', { settings: defaultSettings, targets: {}, now: 0 });
+		it(`decides the remedy on ${name}: ${cause.source}`, async () => {
+			const { causes = [] } = await explainCopied(text, 'a.txt', { settings: defaultSettings, targets: {}, now: 0 });
 			const { because = '', action = '' } = causes[0] ?? {};
 			assert.match(because, cause);
 			assert.match(action, remedy);
@@ -120,30 +120,33 @@ describe('The installation that a text shows', () => {
 	describe('has a role, which decides the unit', () => {
 		const rke2 = (text: string): string => journal('rke2', `time="2026-03-02T10:00:00Z" ${text}`);
 		const rejected = journal('rke2', 'E0302 10:00:00.000001 7 a.go:1] failed to list *v1.Node: Unauthorized');
-		const explain = (...lines: string[]) =>
-			explainText(lines.join('\n'), 'a.txt', { settings: defaultSettings, targets: {}, now: 0 }).causes?.[0];
-		const firstRestart = (...lines: string[]) =>
-			/`systemctl restart --no-block (\S+)`/.exec(explain(...lines)?.action ?? '')?.[1];
+		const explain = async (...lines: string[]) =>
+			(await explainCopied(lines.join('\n'), 'a.txt', { settings: defaultSettings, targets: {}, now: 0 })).causes?.[0];
+		const firstRestart = async (...lines: string[]) =>
+			/`systemctl restart --no-block (\S+)`/.exec((await explain(...lines))?.action ?? '')?.[1];
 		const agentStarts = rke2('level=info msg="Starting rke2 agent v1.33.1+rke2r1 (abc)"');
 
-		it('that renews the certificates of this node', () => {
+		it('that renews the certificates of this node', async () => {
 			for (const sign of [
 				agentStarts,
 				'root@n1:~# journalctl -u rke2-agent',
 				journal('systemd', 'Starting Rancher Kubernetes Engine v2 (agent)...'),
 				journal('systemd', 'rke2-agent.service: Scheduled restart job, restart counter is at 2.'),
 			]) {
-				assert.equal(firstRestart(sign, rejected), 'rke2-agent', sign);
+				assert.equal(await firstRestart(sign, rejected), 'rke2-agent', sign);
 			}
-			assert.equal(firstRestart(...[agentStarts, rejected].map(line => line.replaceAll('rke2', 'k3s'))), 'k3s-agent');
+			assert.equal(
+				await firstRestart(...[agentStarts, rejected].map(line => line.replaceAll('rke2', 'k3s'))),
+				'k3s-agent',
+			);
 		});
 
-		it('unless the text also shows a server, or only the name of a host or a load balancer', () => {
+		it('unless the text also shows a server, or only the name of a host or a load balancer', async () => {
 			const serverStarts = rke2('level=info msg="Starting rke2 v1.33.1+rke2r1 (abc)"');
-			assert.equal(firstRestart(agentStarts, serverStarts, rejected), 'rke2-server');
-			assert.equal(firstRestart(rejected.replace(' n1 ', ' rke2-agent ')), 'rke2-server');
+			assert.equal(await firstRestart(agentStarts, serverStarts, rejected), 'rke2-server');
+			assert.equal(await firstRestart(rejected.replace(' n1 ', ' rke2-agent ')), 'rke2-server');
 			assert.equal(
-				firstRestart(rke2('level=info msg="Running load balancer rke2-agent-load-balancer"'), rejected),
+				await firstRestart(rke2('level=info msg="Running load balancer rke2-agent-load-balancer"'), rejected),
 				'rke2-server',
 			);
 		});
@@ -157,8 +160,8 @@ describe('The installation that a text shows', () => {
 			assert.match(renderRemedy(howToRead('etcd'), at), /--unit=rke2-server/);
 		});
 
-		it('and port 9345 is that of a server, not of its API server', () => {
-			const cause = explain(
+		it('and port 9345 is that of a server, not of its API server', async () => {
+			const cause = await explain(
 				rke2(
 					'level=error msg="Failed to connect to proxy" error="dial tcp 10.0.0.4:9345: connect: connection refused"',
 				),

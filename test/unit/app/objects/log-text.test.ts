@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { explainText } from '../../../../src/app/explain-text.ts';
+import { explainCopied } from '../../../../src/app/explain-text.ts';
 import { LogBuffer } from '../../../../src/app/objects/log-buffer.ts';
 import { createLineFormatter } from '../../../../src/app/objects/log-text.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
@@ -66,18 +66,15 @@ describe('A shown log', () => {
 		}
 	});
 
-	it('is explained without the notes of Quorum', () => {
+	it('is explained without the notes of Quorum', async () => {
 		const error = 'dial tcp 10.0.0.1:6443: connect: connection refused';
-		const explain = add => {
+		const explain = async add => {
 			const buffer = new LogBuffer();
 			buffer.add(`${head},"msg":"hello"}`);
 			add(buffer);
-			return findingsOf(explainText(buffer.text(), 'a.log', { settings: defaultSettings, now: 0 })).length;
+			return findingsOf(await explainCopied(buffer.text(), 'a.log', { settings: defaultSettings, now: 0 })).length;
 		};
-		assert.ok(explain(buffer => buffer.add(error)) > 0);
-		assert.equal(
-			explain(buffer => buffer.setStatus(error)),
-			0,
-		);
+		assert.ok((await explain(buffer => buffer.add(error))) > 0);
+		assert.equal(await explain(buffer => buffer.setStatus(error)), 0);
 	});
 });

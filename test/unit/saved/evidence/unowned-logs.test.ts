@@ -21,7 +21,9 @@ describe('Logs in a folder of an unknown tool', () => {
 
 	it('can explain a failing pod only if they are recent', async () => {
 		assert.match((await judgeBundle({ ...objects(true), 'other.log': [recent] })).text, /db\.example/);
-		assert.doesNotMatch((await judgeBundle({ ...objects(true), 'other.log': [old] })).text, /db\.example/);
+		const { causes, report } = await judgeBundle({ ...objects(true), 'other.log': [old] });
+		assert.doesNotMatch(JSON.stringify(causes), /db\.example/);
+		assert.match(report.notes.join(), /Earlier incident: .*other\.log ends at 2026-03-02T19:05:00Z, 25 min before/);
 	});
 
 	it('are not judged if the path or the prefix names a ready pod', async () => {

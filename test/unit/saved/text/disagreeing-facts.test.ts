@@ -62,11 +62,22 @@ describe('The log of a component beside its ready pod', () => {
 		],
 	});
 
-	it('is refuted only by that pod, and the report says so', async () => {
-		const { causes, report } = await inspectTexts({ ...ended, ...listing('etcd-cp-1') });
+	it('is refuted only by a later row of that pod, and the report says so', async () => {
+		const below = (name: string) => inspectTexts({ 'a.txt': [...ended['member.log'], ...listing(name)['pods.txt']] });
+		const { causes, report } = await below('etcd-cp-1');
 		assert.deepEqual(causes, []);
-		assert.match(JSON.stringify(report), /The errors in member\.log do not count/);
-		assert.match((await inspectTexts({ ...ended, ...listing('coredns-1') })).causes.join(), /^log\/process-ended/);
+		assert.match(
+			JSON.stringify(report),
+			/Set aside: the error at a\.txt:\d+, because etcd-cp-1 is ready at a\.txt:\d+/,
+		);
+		assert.match((await below('coredns-1')).causes.join(), /^log\/process-ended/);
+	});
+
+	it('stays beside a row that is above it, or that has no date', async () => {
+		const pods = listing('etcd-cp-1');
+		for (const files of [{ ...ended, ...pods }, { 'a.txt': [...pods['pods.txt'], ...ended['member.log']] }]) {
+			assert.match((await inspectTexts(files)).causes.join(), /^log\/process-ended/);
+		}
 	});
 });
 

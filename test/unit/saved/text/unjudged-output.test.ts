@@ -64,11 +64,24 @@ describe('output beside healthy nodes that no check reads', () => {
 		assert.deepEqual([await helm('deployed'), await helm('failed')], [[], [2]]);
 	});
 
-	it('is named if it reports a failure', async () => {
+	it('has the cause that it has alone, with its line', async () => {
 		for (const lines of [
 			['$ kubectl rollout status deploy/web', 'error: deployment "web" exceeded its progress deadline'],
 			['$ kubectl exec web-1 -- true', 'command terminated with exit code 137'],
 			['$ etcdctl member list', 'Error: the request was dropped'],
+		]) {
+			const options = { settings: defaultSettings, targets: {}, now };
+			const alone = await explainCopied(lines.join('\n'), 'paste', options);
+			const { causes = [] } = await explainCopied([...nodes, ...lines].join('\n'), 'paste', options);
+			assert.deepEqual(
+				causes.map(({ because, location }) => [because, location?.line]),
+				[[alone.causes?.[0]?.because, nodes.length + 2]],
+			);
+		}
+	});
+
+	it('is named if it reports a failure', async () => {
+		for (const lines of [
 			['$ ceph -s', '    health: HEALTH_ERR'],
 			['$ cilium status', 'Cilium:   1 errors'],
 			['$ curl -I https://shop.example.com', 'HTTP/2 503'],

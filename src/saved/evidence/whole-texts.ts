@@ -1,12 +1,31 @@
 import { machinesOf } from '../../host/analysis/machine.ts';
 import type { HostState } from '../../model/host.ts';
-import type { Saved } from '../saved.ts';
+import { joinSaved, type Saved, type SavedLog } from '../saved.ts';
+import { nameOfWriter } from './log-owners.ts';
 import { gatherByNode } from './node-evidence.ts';
 import { readOutput, type ReadOutput } from './read-output.ts';
 import { makeHosts } from './saved-hosts.ts';
 
-/** Whether it has what no rule for logs can read: objects, metrics, or output about a machine. */
-export async function showsState(saved: Saved, now: number, signal: AbortSignal): Promise<boolean> {
+/**
+ * If there is no object or machine to which the part of a text could belong, each file is one log. Its later commands can then
+ * end the errors of earlier ones.
+ */
+export function asWholeTexts({ logs, wholeTexts, skipped, ended }: Saved): Saved {
+	const split = new Set(wholeTexts.map(({ origin }) => origin.file));
+	const withoutOwner = ({ owner: { namespace, pod }, ...log }: SavedLog): SavedLog => ({
+		...log,
+		owner: {},
+		...(pod !== undefined && { writer: nameOfWriter(namespace, pod) }),
+	});
+	const whole = [
+		...logs.filter(({ origin }) => !split.has(origin.file)).map(withoutOwner),
+		...wholeTexts.map(text => ({ ...text, owner: {} })),
+	];
+	return joinSaved([{ logs: whole, skipped, ended }]);
+}
+
+/** Whether it has objects, metrics, or output about a machine. */
+export async function hasState(saved: Saved, now: number, signal: AbortSignal): Promise<boolean> {
 	if (saved.objects.length + saved.listings.length > 0) {
 		return true;
 	}
