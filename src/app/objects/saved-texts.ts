@@ -1,7 +1,9 @@
 import { keepLast } from '../../base/keep-last.ts';
 import { t } from '../../base/localize.ts';
 import { finish } from '../../base/node/yielding.ts';
+import type { OpenSaved } from '../../saved/node/open-saved.ts';
 import type { SavedLog } from '../../saved/saved.ts';
+import { createFileCleaner, type FileCleaner } from './file-cleaner.ts';
 import { formatNote } from './log-buffer.ts';
 import { createLineFormatter } from './log-text.ts';
 
@@ -32,10 +34,22 @@ function* formatLines(lines: readonly string[]): Generator<void, string[]> {
 const maxFileLength = 20_000_000;
 const linesAround = 200;
 
+/** A redacted copy of a file of a bundle, with the same line numbers. `marked` are the lines of its findings. */
+export async function readBundleFile(
+	open: OpenSaved,
+	file: string,
+	marked: readonly number[],
+	signal: AbortSignal,
+): Promise<string> {
+	const ofMachines = open.saved.files.filter(({ origin }) => origin.file === file);
+	return readSavedFile(open.lines(file, signal), marked, await createFileCleaner(ofMachines, signal));
+}
+
 /** A file with its own line numbers. Of the rest of a very long one, only the lines near `marked` have their text. */
 export async function readSavedFile(
 	batches: AsyncIterable<readonly string[]>,
 	marked: readonly number[],
+	clean: FileCleaner,
 	maxLength = maxFileLength,
 ): Promise<string> {
 	const lastLine = marked.reduce((last, line) => Math.max(last, line), 0) + linesAround;
@@ -45,7 +59,8 @@ export async function readSavedFile(
 		number++;
 		const isNear = length < 2 * maxLength && marked.some(each => Math.abs(each - number) <= linesAround);
 		const isShown = length < maxLength || isNear;
-		const text = isShown ? line : wasShown ? formatNote(t('The file is too long. Lines are left out here.')) : '';
+		const cleaned = clean(line, isShown);
+		const text = isShown ? cleaned : wasShown ? formatNote(t('The file is too long. Lines are left out here.')) : '';
 		wasShown = isShown;
 		length += text.length;
 		return `${text}\n`;

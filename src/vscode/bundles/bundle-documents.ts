@@ -1,4 +1,4 @@
-import { readSavedFile } from '../../app/objects/saved-texts.ts';
+import { readBundleFile } from '../../app/objects/saved-texts.ts';
 import { messageOf } from '../../base/errors.ts';
 import { findingsOf } from '../../engine/report.ts';
 import type { App } from '../app.ts';
@@ -12,7 +12,7 @@ export function registerBundleDocuments(app: App): void {
 	app.documents.register('saved-log', async (_, uri) => findContent(uri));
 }
 
-/** A file of an open bundle, as it is. */
+/** A redacted copy of a file of an open bundle. */
 async function renderBundleFile({ bundles, clusters, log }: App, query: string): Promise<string | undefined> {
 	// Written by `fileUriOf`.
 	const [key, file] = JSON.parse(query) as [string, string];
@@ -23,7 +23,7 @@ async function renderBundleFile({ bundles, clusters, log }: App, query: string):
 	const report = clusters.stateOf(key).run?.report;
 	const places = report ? [...(report.causes ?? []), ...findingsOf(report)] : [];
 	const marked = places.flatMap(({ location }) => (location?.file === file ? location.line : []));
-	return readSavedFile(open.lines(file, AbortSignal.timeout(timeoutMs)), marked).catch((error: unknown) => {
+	return readBundleFile(open, file, marked, AbortSignal.timeout(timeoutMs)).catch((error: unknown) => {
 		log.failure(error);
 		return messageOf(error);
 	});

@@ -59,7 +59,7 @@ describe('the texts of a bundle in the editor', () => {
 
 	it('keeps the line of a finding in a file that is too long', async () => {
 		const lines = Array.from({ length: 3000 }, (_, at) => `line ${at + 1}`);
-		const shown = (await readSavedFile(batchesOf(lines), [2500], 5000)).split('\n');
+		const shown = (await readSavedFile(batchesOf(lines), [2500], line => line, 5000)).split('\n');
 		assert.deepEqual([shown[0], shown[1500], shown[2499]], ['line 1', '', 'line 2500']);
 		assert.ok(shown.includes('[Quorum] The file is too long. Lines are left out here.'));
 	});
