@@ -23,7 +23,7 @@ export const dataHeader = /^( {0,80}(?:- )?)(?:data|(stringData)):[ \t]*\r?$/m;
  * Replaces the values of a Secret that a text quotes as JSON, YAML, a patch or a value of Go. Its keys stay. If the text does
  * not say that it is about a Secret, only encoded values are replaced.
  */
-export function withoutSecretData(text: string, mask: string): string {
+export function withoutQuotedData(text: string, mask: string): string {
 	const rest = text.includes('[]') ? text.replace(goBytes, (_, start: string) => start + mask) : text;
 	if (!/data/i.test(rest)) {
 		return rest;

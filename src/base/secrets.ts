@@ -1,6 +1,6 @@
 import { startsReason } from './ordinary-words.ts';
 import { withoutRandomWords } from './random-words.ts';
-import { dataHeader, withoutSecretData } from './secret-data.ts';
+import { dataHeader, withoutQuotedData } from './secret-data.ts';
 import { withoutPasswordOptions } from './shell/password-options.ts';
 import { withoutArguments } from './shell/quoted-arguments.ts';
 import { withoutStatedSecrets } from './stated-secrets.ts';
@@ -107,6 +107,11 @@ export function withoutSecretsIn(text: string, known: Iterable<string> = []): st
 	return withoutRandomWords(withoutKnownSecrets(text, known), removed);
 }
 
+/** For a value that must stay whole or be left out, as in a fix. */
+export function hasSecret(text: string): boolean {
+	return withoutSecretsIn(text) !== text;
+}
+
 /**
  * Removes passwords, tokens, keys, the arguments of commands, and the logins and queries of URLs. Enough for a name or a
  * setting, where a random word is an ID. `known` are further secrets of this run.
@@ -127,7 +132,7 @@ const removers: readonly ((text: string, mask: string) => string)[] = [
 	withoutArguments,
 	withoutPasswordOptions,
 	withoutRejectedSecrets,
-	withoutSecretData,
+	withoutQuotedData,
 	(text, mask) => withoutXmlSecrets(text, isSecretName, mask),
 	withoutStatedSecrets,
 	withoutNamedSecrets,

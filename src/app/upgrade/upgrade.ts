@@ -1,3 +1,4 @@
+import { hasSecret } from '../../base/secrets.ts';
 import { t } from '../../base/localize.ts';
 import type { Version } from '../../base/version.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
@@ -7,6 +8,7 @@ import { diagnose } from '../../engine/diagnose.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
+import type { PlainValue } from '../../model/fix.ts';
 import type { UpgradeItem, UpgradeStage } from '../../report/upgrade/upgrade-report.ts';
 
 /** A planned upgrade, with all that is known of its cluster. */
@@ -43,8 +45,13 @@ export function toItem(
 		check,
 		...(key !== undefined && { key }),
 		...(location && { location }),
-		...(fix && { fix }),
+		...(fix && !fix.edits.some(edit => 'value' in edit && showsSecret(edit.value)) && { fix }),
 	};
+}
+
+/** The new name of a flag in a manifest comes with its value. */
+function showsSecret(value: PlainValue): boolean {
+	return typeof value === 'object' ? Object.values(value).some(showsSecret) : hasSecret(String(value));
 }
 
 /** Runs checks with the facts that the upgrade will change. */

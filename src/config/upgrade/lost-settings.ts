@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { withoutKnownSecrets } from '../../base/secrets.ts';
+import { hasSecret } from '../../base/secrets.ts';
 import type { PlainScalar } from '../../model/fix.ts';
 import { fieldAt, type Site } from '../analysis/config-tree.ts';
 import { isSecretValue } from '../kubeadm/render.ts';
@@ -63,7 +63,7 @@ function findLostFlag(same: readonly Setting[], pod: StaticPod, all: readonly Se
 		return undefined;
 	}
 	const isShown = (text: string | undefined): text is string =>
-		text !== undefined && !isSecretValue(name, text) && withoutKnownSecrets(text) === text;
+		text !== undefined && !isSecretValue(name, text) && !hasSecret(text) && !hasSecret(`--${name}=${text}`);
 	const values = same.map(({ text }) => text);
 	const replacement = written.map(({ text, onOtherNodes = text }) => (isShown(text) ? onOtherNodes : '…')).join(' ');
 	return {
@@ -136,7 +136,7 @@ function findLostVolumes(manifest: Site, container: Site, { name: component, vol
 					name,
 					site: (replaced ? hostPath : mountPath).sites[0] ?? site,
 					replacement: replaced?.hostPath.text,
-					items: hostPath.isUnknown || replaced?.site ? [] : [item],
+					items: hostPath.isUnknown || replaced?.site || hasSecret(JSON.stringify(item)) ? [] : [item],
 					needsPatch: component === 'etcd' || !isPlain,
 				},
 			];
