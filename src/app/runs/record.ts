@@ -1,4 +1,5 @@
 import { maskHosts } from '../../host/mask/mask-state.ts';
+import { withListedKubeadmValues } from '../../kubernetes/analysis/listed-kubeadm-fields.ts';
 import { withoutFreeFormValues } from '../../kubernetes/analysis/recorded-values.ts';
 import { anonymize } from '../../report/anonymize.ts';
 import { printRecording, recordingOf } from '../../report/recording.ts';
@@ -17,7 +18,7 @@ export function record({ collected, report }: Run, options: RecordOptions): stri
 	const { quorum, skipVerify } = options;
 	const { takenAt, cluster } = report;
 	// Hosts are masked when they are read, but the run can be the replay of an older recording.
-	const facts = maskHosts(withoutFreeFormValues(collected.facts));
+	const facts = maskHosts(withListedKubeadmValues(withoutFreeFormValues(collected.facts)));
 	const recording = recordingOf({ ...collected, facts }, { quorum, takenAt, name: cluster.name, skipVerify });
 	return printRecording(options.anonymize ? anonymize(recording) : recording);
 }

@@ -48,7 +48,7 @@ export function isContainerdField(path: FieldPath): boolean {
 	return !path.some(key => /^(?:auths?|headers)$/.test(key)) && isInShape(containerdFields, path);
 }
 
-function isInShape(root: FieldShape, path: FieldPath): boolean {
+export function isInShape(root: FieldShape, path: FieldPath): boolean {
 	const shape = path.reduce<FieldShape | undefined>(
 		(parent, key) => shapeAt(parent, Array.isArray(parent) ? [0, key] : [key]),
 		root,

@@ -6,7 +6,7 @@ import { flagValue, isFlagName, isKnownFlag, knownPrograms, masked } from './lis
 import { maskInvalid } from './mask-invalid.ts';
 import { maskToml } from './mask-toml.ts';
 import { maskEnvironment, maskUnit } from './mask-unit.ts';
-import { distributionRule, listedFields, maskYaml, podRule } from './mask-yaml.ts';
+import { distributionRule, listedFields, maskYaml, podRule, type ValueRule } from './mask-yaml.ts';
 
 export function maskHosts(facts: Partial<Facts>): Partial<Facts> {
 	const hosts = facts.hosts?.map(host => ('state' in host ? { ...host, state: maskState(host.state) } : host));
@@ -24,12 +24,20 @@ export function maskState(state: HostState): HostState {
 
 /** The text with the same lines. */
 export function maskFile(file: Pick<HostFile, 'path' | 'use' | 'text'>): string {
-	const format = file.use === 'runtime-config' ? 'toml' : 'yaml';
+	return maskEvenInvalid(file.text, file.use === 'runtime-config' ? 'toml' : 'yaml', () => maskValid(file));
+}
+
+/** `maskFile` for YAML or JSON with a rule of its own. */
+export function maskYamlFile(text: string, rule: ValueRule): string {
+	return maskEvenInvalid(text, 'yaml', () => maskYaml(text, rule));
+}
+
+function maskEvenInvalid(text: string, format: 'toml' | 'yaml', mask: () => string | undefined): string {
 	try {
-		return maskValid(file) ?? maskInvalid(file.text, format);
+		return mask() ?? maskInvalid(text, format);
 	} catch {
 		// The file exceeds a limit of its parser.
-		return maskInvalid(file.text, format);
+		return maskInvalid(text, format);
 	}
 }
 

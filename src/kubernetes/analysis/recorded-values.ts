@@ -1,6 +1,7 @@
-import { removed } from '../../base/secrets.ts';
+import { isSecretName, removed } from '../../base/secrets.ts';
 import { isObject } from '../../base/shapes.ts';
 import type { Facts } from '../../model/facts.ts';
+import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import type { KubeObject, Listing } from '../../model/kubernetes.ts';
 import { etcdPodsIn } from './etcd/etcd-pods.ts';
 import { componentOf, staticComponents } from './pods.ts';
@@ -13,7 +14,7 @@ const recordedFields = namesIn(`
 	operations operator effect type phase state status reason message note severity health action component controller
 	manager subresource provisioner attacher driver device pool class image imageID architecture operatingSystem osImage
 	osimage version versions storedVersions strategy protocol scheme port targetPort host hostname subdomain hosts ip address addresses
-	username usages holderIdentity providerID resourceID podCIDR podCIDRs reportingComponent reportingController
+	usages holderIdentity providerID resourceID podCIDR podCIDRs reportingComponent reportingController
 	reportingInstance fieldPath failureMessage failureReason bindingFailureConditions policyTypes accessModes medium
 	minAvailable maxUnavailable maxSurge schedule time before startedAt finishedAt certificatesExpiryDate retryPeriod
 	minHealthyPeriod timeout nodeStartupTimeout maxUnhealthy unhealthyRange unhealthyLessThanOrEqualTo unhealthyInRange
@@ -33,12 +34,22 @@ const freeMaps = namesIn('annotations data binaryData parameters volumeAttribute
 const recordedAnnotations =
 	/^(?:storageclass\.kubernetes\.io\/is-default-class|kubeadm\.kubernetes\.io\/etcd\.advertise-client-urls|etcd\.(?:k3s|rke2)\.cattle\.io\/(?:node-name|snapshot-token-hash)|machine\.cluster\.x-k8s\.io\/certificates-expiry|controlplane\.cluster\.x-k8s\.io\/remediation-for)$/;
 
+/** In an object of a kind that Quorum does not know, a field of the spec can mean anything. */
+const knownGroups: ReadonlySet<string> = new Set(Object.values(kubernetesResources).map(({ group }) => group));
+const ofAnyKind =
+	/^(?:apiVersion|kind|(?:metadata|status)\..+|.+Refs?\.(?:apiVersion|apiGroup|group|kind|name|namespace)|.+\.(?:secretName|matchLabels\..+)|spec\.(?:image|version|providerID))$/;
+
+/** These can be given a login, as in `app:password@db` or `app/password`. */
+const userField = /user(?:name)?$|login(?:name)?$/i;
+const addressField = /^(?:host(?:name|s)?|ip|address(?:es)?)$/;
+const address = /^(?:\w+:\/\/)?(?:[\w.*-]+(?::\d{1,5})?|[\da-f:.]+|\[[\da-f:.]+\](?::\d{1,5})?)(?:\/\d{0,3})?$/i;
+
 /** All that is read from the command of a workload: whether it saves snapshots of etcd. */
 const snapshotWords = /\b(?:etcdctl|snapshot|save)\b|etcd-snapshot|etcd-backup|etcdbrctl/g;
 
 /**
  * The facts for a recording. A secret has no reliable name or format, so each text in a Kubernetes object is replaced
- * unless it is listed above. Keys, numbers and booleans stay.
+ * unless it is listed above. Keys, booleans and other numbers than a password stay.
  */
 export function withoutFreeFormValues(facts: Partial<Facts>): Partial<Facts> {
 	const entries = Object.entries(facts).map(([name, fact]) => [
@@ -55,10 +66,22 @@ function isListing(fact: unknown): fact is Listing {
 
 export function recordedObject(object: KubeObject): KubeObject {
 	const isComponent = staticComponents.some(each => each === componentOf(object)) || etcdPodsIn([object]).length > 0;
+	const group = object.apiVersion.slice(0, Math.max(0, object.apiVersion.indexOf('/')));
+	const isKnown = knownGroups.has(group) || /\.(?:x-)?k8s\.io$/.test(group);
 	const textAt = (text: string, path: readonly string[]): string => {
 		const [field = '', parent = ''] = path.toReversed();
 		if (/^(?:initC|c)ontainers$/.test(parent) && (field === 'command' || field === 'args')) {
 			return isComponent ? text : (text.match(snapshotWords)?.join(' ') ?? removed);
+		}
+		if (userField.test(field) && !recordedMaps.has(parent)) {
+			// The API server fills in who has asked for a certificate.
+			return group === 'certificates.k8s.io' && parent === 'spec' ? text : removed;
+		}
+		if (
+			text !== '' &&
+			((!isKnown && !ofAnyKind.test(path.join('.'))) || (addressField.test(field) && !address.test(text)))
+		) {
+			return removed;
 		}
 		return text === '' || isRecorded(path) || (isComponent && parent === 'httpGet' && field === 'path')
 			? text
@@ -71,9 +94,12 @@ export function recordedObject(object: KubeObject): KubeObject {
 		if (isObject(value)) {
 			return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copy(item, [...path, key])]));
 		}
+		if (typeof value === 'number' && isSecretName(path.at(-1) ?? '')) {
+			return removed;
+		}
 		return typeof value === 'string' ? textAt(value, path) : value;
 	};
-	// Safe because only strings are replaced, by strings.
+	// Safe because only strings and numbers are replaced, by strings.
 	return copy(object, []) as KubeObject;
 }
 

@@ -2,6 +2,7 @@ import { readKinds } from '../../app/browse/kinds.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { lineCleaner } from '../../base/secrets.ts';
+import { listedSettingsOf } from '../../kubernetes/analysis/listed-settings.ts';
 import { recordedObject } from '../../kubernetes/analysis/recorded-values.ts';
 import { removeSecrets } from '../../kubernetes/client/held-objects.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
@@ -86,18 +87,13 @@ function listRecorded(facts: Partial<Facts>): Source[] {
 	});
 }
 
-/** The ConfigMaps with settings of the cluster itself. Any other can hold a password, also in `kube-system`. */
-const settingsMaps =
-	/^(?:kube-system\/(?:kubeadm-config|kubelet-config|kube-proxy|coredns)|kube-(?:system|flannel)\/kube-flannel-cfg)$/;
-
 /** An object keeps the same texts as in a recording, because a secret has no reliable name or format. */
 function redact(object: KubeObject | undefined): unknown {
 	if (!object) {
 		throw new ExpectedError(t('This object no longer exists.'));
 	}
-	const { kind, metadata, data } = object;
-	const hasSettings = kind === 'ConfigMap' && settingsMaps.test(`${metadata.namespace}/${metadata.name}`);
-	return removeSecrets({ ...recordedObject(object), ...(hasSettings && data && { data }) });
+	const data = listedSettingsOf(object);
+	return removeSecrets({ ...recordedObject(object), ...(data && { data }) });
 }
 
 function listMachines(facts: Partial<Facts>): Source[] {

@@ -28,7 +28,7 @@ describe('The evidence for an assistant', () => {
 				apiVersion: 'v1',
 				kind: 'ConfigMap',
 				metadata: { name, namespace: 'kube-system', uid: name, annotations: { login: 'private words' } },
-				data: { file: `settings of ${name}` },
+				data: { Corefile: '.:53 {\n  loop\n}', file: `settings of ${name}` },
 			})),
 		];
 		writeFileSync(
@@ -83,9 +83,12 @@ describe('The evidence for an assistant', () => {
 
 	it('has no free text of an object, except for the settings of the cluster', async () => {
 		const read = async name => (await call('read_objects', { bundle, kind: 'ConfigMap', name })).object;
-		assert.doesNotMatch(JSON.stringify(await read('cloud')), /private words|settings of/);
+		assert.doesNotMatch(JSON.stringify(await read('cloud')), /private words|settings of|loop/);
 		const { data, metadata } = await read('coredns');
-		assert.deepEqual([data, metadata.annotations], [{ file: 'settings of coredns' }, { login: '(removed)' }]);
+		assert.deepEqual(
+			[data, metadata.annotations],
+			[{ Corefile: '.:53 {\n  loop\n}', file: '(removed)' }, { login: '(removed)' }],
+		);
 	});
 
 	it('says why a list is not whole', async () => {

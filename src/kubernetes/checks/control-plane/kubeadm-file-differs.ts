@@ -2,9 +2,11 @@ import { check } from '../../../engine/check.ts';
 import type { ComponentSpec } from '../../../model/facts.ts';
 import { goDuration } from '../../../base/formats/go-duration.ts';
 import type { KubeadmConfig } from '../../../model/kubernetes.ts';
-import { isPlaceholder } from '../../../base/placeholder.ts';
+import { isMasked } from '../../../base/masks.ts';
+import { removed } from '../../../base/secrets.ts';
 import { t } from '../../../base/localize.ts';
 import { shapeAt, shapeOf } from '../../../config/schema/config-fields.ts';
+import { hasGap, isListedKubeadmValue } from '../../analysis/listed-kubeadm-fields.ts';
 
 /** `kubeadm join` and `kubeadm upgrade` read the configuration from a ConfigMap, not from the file. */
 export default check({
@@ -59,23 +61,44 @@ function* differences({ document, flags }: ComponentSpec, config: KubeadmConfig)
 		// Fields differ between API versions.
 		const isKnown = !shape || shapeAt(shape, path.split('.').slice(0, 2)) !== undefined;
 		const mayBeOmitted = running === undefined && omittedInOldRecordings.test(path);
-		if (isKnown && !mayBeOmitted && !isGap(inFile) && !isEqual(path, inFile, running)) {
-			const message =
-				running === undefined
-					? t('{0} is {1} in the file but not set in the kubeadm-config ConfigMap.', path, inFile)
-					: t('{0} is {1} in the kubeadm-config ConfigMap but {2} in the file.', path, running, inFile);
-			yield problemOf(message, document, path);
+		if (
+			isKnown &&
+			!mayBeOmitted &&
+			!isGap(inFile) &&
+			!isEqual(path, inFile, running) &&
+			isComparable(path, inFile, running)
+		) {
+			yield problemOf(describeDifference(path, inFile, running), document, path);
 		}
 	}
 	for (const [path, running] of Object.entries(config.fields)) {
 		if (flags[path] === undefined && isOfUser(path)) {
-			yield problemOf(
-				t('{0} is {1} in the kubeadm-config ConfigMap but not set in the file.', path, running),
-				document,
-				path,
-			);
+			yield problemOf(describeDifference(path, undefined, running), document, path);
 		}
 	}
+}
+
+/** A recording has numbers in place of values that can be secrets. They say nothing about a value in a file. */
+function isComparable(path: string, inFile: string, running: string | undefined): boolean {
+	const hidden = [inFile, running].filter(value => value !== undefined && !isListedKubeadmValue(path, value));
+	return !hidden.includes(removed) && new Set(hidden.map(value => isMasked(value))).size < 2;
+}
+
+function describeDifference(path: string, inFile: string | undefined, running: string | undefined): string {
+	const isShown = [inFile, running].every(value => value === undefined || isListedKubeadmValue(path, value));
+	if (running === undefined) {
+		return isShown
+			? t('{0} is {1} in the file but not set in the kubeadm-config ConfigMap.', path, inFile ?? '')
+			: t('{0} is set in the file but not in the kubeadm-config ConfigMap.', path);
+	}
+	if (inFile === undefined) {
+		return isShown
+			? t('{0} is {1} in the kubeadm-config ConfigMap but not set in the file.', path, running)
+			: t('{0} is set in the kubeadm-config ConfigMap but not in the file.', path);
+	}
+	return isShown
+		? t('{0} is {1} in the kubeadm-config ConfigMap but {2} in the file.', path, running, inFile)
+		: t('{0} has different values in the kubeadm-config ConfigMap and in the file.', path);
 }
 
 /** Located at the parent if the field is not in the file. */
@@ -93,7 +116,7 @@ function isOfUser(path: string): boolean {
 
 /** Values that kubeadm resolves, such as `stable-1`, and empty ones. */
 function isGap(value: string): boolean {
-	return isPlaceholder(value) || /[${}<>]/.test(value) || /^(?:stable|latest|ci\/|release\/)/.test(value);
+	return hasGap(value) || /^(?:stable|latest|ci\/|release\/)/.test(value);
 }
 
 /** Compares values after kubeadm's normalization: `v` prefix, full durations, port of the API server. */
