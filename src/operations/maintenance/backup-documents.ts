@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { pruneScript } from './prune-script.ts';
 
 /** Whether a path needs no quoting in YAML, systemd units, and shells. */
 export function isPlainFolder(folder: string): boolean {
@@ -21,11 +22,16 @@ export const usualBackup: BackupOptions = {
 	image: 'registry.k8s.io/etcd:3.6.5-0',
 };
 
+/** etcdctl waits forever for a member that is down, and the next job waits for it. Quorum default. */
+const maxSeconds = 3600;
+
 /**
  * A CronJob that saves a snapshot of the local member every six hours with kubeadm's certificates. etcd images have had no
- * shell since 3.6, so the pod name is part of the file name and another container deletes old files.
+ * shell since 3.6, so the pod name is part of the file name, and the script that deletes old files gets a static BusyBox. A
+ * refusal of that script is not retried, because each attempt would add a snapshot.
  */
 export function backupCronJob({ folder, days, image }: BackupOptions): string {
+	const script = `/tools/busybox --install -s /tools\nPATH=$PATH:/tools\n${pruneScript('/backup', days, folder)}`;
 	return `# ${t('Runs on one control plane node and uses the certificates that kubeadm stores there. The files contain all secrets of the cluster.')}
 apiVersion: batch/v1
 kind: CronJob
@@ -37,7 +43,12 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
+      activeDeadlineSeconds: ${maxSeconds}
       backoffLimit: 2
+      podFailurePolicy:
+        rules:
+          - action: FailJob
+            onExitCodes: { containerName: prune, operator: NotIn, values: [0] }
       template:
         spec:
           restartPolicy: Never
@@ -70,15 +81,38 @@ spec:
                   readOnly: true
                 - name: backup
                   mountPath: /backup
-          containers:
-            # ${t('Old snapshots are deleted only after a new snapshot is saved.')}
-            - name: prune
-              image: busybox:1.37
-              command: [find, /backup, -maxdepth, '1', -name, 'etcd-snapshot-*.db', -mtime, '+${days}', -delete]
+            - name: tools
+              image: busybox:1.37-musl
+              command: [cp, /bin/busybox, /tools/busybox]
               volumeMounts:
+                - name: tools
+                  mountPath: /tools
+          containers:
+            # ${pruneComment()}
+            - name: prune
+              image: ${image}
+              env:
+                - { name: ETCDCTL_ENDPOINTS, value: 'https://127.0.0.1:2379' }
+                - { name: ETCDCTL_CACERT, value: /etc/kubernetes/pki/etcd/ca.crt }
+                - { name: ETCDCTL_CERT, value: /etc/kubernetes/pki/etcd/healthcheck-client.crt }
+                - { name: ETCDCTL_KEY, value: /etc/kubernetes/pki/etcd/healthcheck-client.key }
+              command:
+                - /tools/busybox
+                - sh
+                - -c
+                - |
+${script.trimEnd().replace(/^(?=.)/gm, ' '.repeat(18))}
+              volumeMounts:
+                - name: certificates
+                  mountPath: /etc/kubernetes/pki/etcd
+                  readOnly: true
                 - name: backup
                   mountPath: /backup
+                - name: tools
+                  mountPath: /tools
           volumes:
+            - name: tools
+              emptyDir: {}
             - name: certificates
               hostPath:
                 path: /etc/kubernetes/pki/etcd
@@ -90,7 +124,7 @@ spec:
 `;
 }
 
-/** A systemd service and timer for a host with etcdctl; two files in one text, each after its name. */
+/** A systemd service, its timer and its script for a host with etcdctl; three files in one text, each after its name. */
 export function backupTimer({ folder, days }: Pick<BackupOptions, 'folder' | 'days'>): string {
 	return `# /etc/systemd/system/etcd-snapshot.service
 # ${t('The files contain all secrets of the cluster. Only root must have access to the folder.')}
@@ -99,6 +133,7 @@ Description=Save a snapshot of etcd
 
 [Service]
 Type=oneshot
+TimeoutStartSec=${maxSeconds}
 UMask=0077
 Environment=ETCDCTL_API=3
 Environment=ETCDCTL_ENDPOINTS=https://127.0.0.1:2379
@@ -107,8 +142,7 @@ Environment=ETCDCTL_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
 Environment=ETCDCTL_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
 ExecStartPre=/bin/mkdir -p ${folder}
 ExecStart=/bin/sh -c 'exec etcdctl snapshot save "${folder}/etcd-snapshot-$$(date -u +%%Y%%m%%dT%%H%%M%%SZ).db"'
-# ${t('Old snapshots are deleted only after a new snapshot is saved.')}
-ExecStartPost=/usr/bin/find ${folder} -maxdepth 1 -name "etcd-snapshot-*.db" -mtime +${days} -delete
+ExecStartPost=/bin/sh /etc/etcd-snapshot-prune.sh
 
 # /etc/systemd/system/etcd-snapshot.timer
 [Unit]
@@ -121,5 +155,12 @@ Persistent=true
 
 [Install]
 WantedBy=timers.target
-`;
+
+# /etc/etcd-snapshot-prune.sh
+# ${pruneComment()}
+${pruneScript(folder, days)}`;
+}
+
+function pruneComment(): string {
+	return t('Old snapshots are deleted only after a new one is saved, and only if the members have the same data.');
 }

@@ -20,10 +20,11 @@ describe('Generated backup jobs', () => {
 		assert.equal(job.kind, 'CronJob');
 		assert.equal(initContainers[0]?.image, options.image);
 		assert.deepEqual(initContainers[0]?.command.slice(-3), ['snapshot', 'save', '/backup/$(POD_NAME).db']);
-		assert.deepEqual(containers[0]?.command, [
-			...['find', '/backup', '-maxdepth', '1', '-name', 'etcd-snapshot-*.db'],
-			...['-mtime', '+9', '-delete'],
-		]);
+		const script = containers[0]?.command.at(-1) ?? '';
+		assert.match(script, /^cd \/backup$.*find \. -maxdepth 1 -name 'etcd-snapshot-\*\.db' -mtime \+9\)/ms);
+		// Kubernetes would replace these.
+		assert.doesNotMatch(script, /\$\$|\$\(\w+\)/);
+		assert.match(backupCronJob(options), /^ {6}activeDeadlineSeconds: 3600$/m);
 		// Prefix of the pod names, and therefore of the files.
 		assert.match(backupCronJob(options), /^ {2}name: etcd-snapshot$/m);
 	});
@@ -31,7 +32,8 @@ describe('Generated backup jobs', () => {
 	it('are a service and a timer with escaped percent signs', () => {
 		const text = backupTimer(options);
 		assert.match(text, /ExecStart=.*\/var\/backups\/etcd\/etcd-snapshot-\$\$\(date -u \+%%Y%%m%%dT%%H%%M%%SZ\)\.db/);
-		assert.match(text, /find \/var\/backups\/etcd -maxdepth 1 -name "etcd-snapshot-\*\.db" -mtime/);
+		assert.match(text, /^cd \/var\/backups\/etcd$.*find \. -maxdepth 1 -name 'etcd-snapshot-\*\.db' -mtime \+9\)/ms);
+		assert.match(text, /^TimeoutStartSec=3600$/m);
 		assert.match(text, /UMask=0077/);
 		assert.match(text, /OnCalendar=/);
 	});
