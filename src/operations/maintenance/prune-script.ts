@@ -43,7 +43,7 @@ hash_at() {
 # ${t('Tries again, because a member can lag behind or be compacting.')}
 for attempt in 1 2 3 4; do
   [ "$attempt" = 1 ] || sleep 3
-  problem=${say(t('The member is not connected to a quorum.'))}
+  problem=${say(t('The member does not serve linearizable reads.'))}
   revision=$(etcdctl get health --keys-only --write-out=json | field revision)
   voters=$(etcdctl member list | grep -v ', true$') && [ -n "$revision" ] || continue
   if [ -e .checked/revision ] && [ "$revision" -lt "$(cat .checked/revision)" ]; then touch .checked/went-back; fi
