@@ -19,6 +19,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 		'backup/node/manifests.ts': ['Applying this YAML'],
 		'backup/node/serve-clusters.ts': [''],
 		'operations/run/known-clusters.ts': [''],
+		'operations/run/node-snapshots.ts': [''],
 		'operations/run/snapshots/rehearse.ts': [''],
 	},
 	'the editor asks before it gets there': {
@@ -32,6 +33,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 		'app/nodes/host-diagnoses.ts': ['SSH to', 'Run `quorum diagnose'],
 		'operations/maintenance/member-host-steps.ts': ['Stop this learner'],
 		'operations/maintenance/members.ts': ['Run `quorum member', 'A voter cannot'],
+		'operations/maintenance/prune-script.ts': ['The members have'],
 	},
 };
 
