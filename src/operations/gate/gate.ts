@@ -5,6 +5,7 @@ import { afterRemoval, spareVotes } from '../../etcd/analysis/quorum.ts';
 import { findOtherLearners } from '../../etcd/analysis/plan-needs.ts';
 import {
 	hasQuorum,
+	isLive,
 	liveVoters,
 	nameOrId,
 	tally,
@@ -81,7 +82,8 @@ export function passGate(state: ClusterState, kind: string, command?: Words, lea
 	if (stance !== 'needs-source' && findOutvoted(state).length > 0) {
 		throw new GateRefusal(seen, cure(state));
 	}
-	return seen;
+	const kept = findSources(state).map(nameOrId);
+	return stance === 'needs-source' ? [t('The plan keeps the data of {0}.', allNamesOf(kept)), ...seen] : seen;
 }
 
 /** Before a plan gives up the data of a member, or of the host of a new one. What is unknown stops only such plans. */
@@ -141,15 +143,21 @@ function chooseSource(state: ClusterState, command: Words | undefined, leaving: 
 			comparesHosts: true,
 		};
 	}
-	// The plan itself cannot go on with the data of the member that it gives up.
-	const isOwn = (source: LiveMember): boolean => command !== undefined && source !== leaving;
+	// The plan itself cannot go on with the data of the member that it gives up, nor without its vote.
+	const keepsQuorum = spareVotes(afterRemoval(tally(state), leaving?.id ?? '')) >= 0;
+	const isOwn = (source: LiveMember): boolean => command !== undefined && keepsQuorum && source !== leaving;
+	const absent = voters(state)
+		.filter(member => !isLive(member))
+		.map(nameOrId);
 	const commands = sources.map(source =>
 		command && isOwn(source) ? [...command, '--from', nameOrId(source)] : firstCure(withSource(state, source.id)),
 	);
 	const comparesHosts = sources.length < (state.comparison?.sides.length ?? 0);
 	const sentences = [
+		t('No majority decides which data is right.'),
+		...(absent.length > 0 ? [t('If you can, start {0} first: its data can decide.', allNamesOf(absent))] : []),
 		t(
-			'No majority decides which data is right. Save a snapshot of each side with `quorum snapshot save --member NAME`, and compare them with `quorum inspect FILE diff OTHER`.',
+			'Save a snapshot of each side with `quorum snapshot save --member NAME`, and compare them with `quorum inspect FILE diff OTHER`.',
 		),
 		...(comparesHosts
 			? [t('To keep the data of a member that is outside the quorum, run `quorum recover assess --hosts FILE`.')]
