@@ -145,7 +145,7 @@ function operateOnKeys(
 	{ apiServersStopped = false, ...given }: ChangeFlags,
 	createPlan: (state: ClusterState, keys: LiveKeys, options: EditOptions) => Promise<Plan>,
 ): Promise<number> {
-	return operate(given, (state, flags) => {
+	return operate(given, async (state, flags) => {
 		if (state.exec) {
 			throw new CertificateRequired(t('Quorum does not change keys with etcdctl in the pods. No changes were made.'));
 		}
