@@ -4,6 +4,7 @@ import { defaultSettings } from '../engine/check.ts';
 import { isNothingKnown } from '../engine/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { decodeFile } from '../base/file-text.ts';
+import type { WatchedFiles } from '../host/node/watched-manifests.ts';
 import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { readStandardInput, readWithLimits, textOfBytes } from '../base/node/read-file.ts';
@@ -66,11 +67,11 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 	const packed = flags.fix || flags.migrate ? files.filter(({ isPacked }) => isPacked) : [];
 	packed.forEach(({ path }) => notify(t('{0} is packed and is not changed.', path)));
 	const plain = files.filter(file => !packed.includes(file));
-	const migrated = flags.migrate ? await migrateAll(plain, options) : plain;
-	const fixedFiles = flags.fix ? await fixAll(migrated, options) : migrated;
+	const migrated = flags.migrate ? await migrateAll(plain, options) : { files: plain, isRefused: false };
+	const fixed = flags.fix ? await fixAll(migrated.files, options) : migrated;
 	// Without a handler, Ctrl-C ends the process at once, also while a large file is parsed.
 	const run = await lintFiles(
-		[...fixedFiles, ...packed],
+		[...fixed.files, ...packed],
 		paths,
 		options,
 		skipped,
@@ -82,7 +83,8 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 	if (isNothingKnown(run.report)) {
 		return 2;
 	}
-	return failsOn(run.report, flags.failOn) || (run.isUnreadable && flags.failOn !== 'never' ? 2 : 0);
+	const isIncomplete = migrated.isRefused || fixed.isRefused || (run.isUnreadable && flags.failOn !== 'never');
+	return failsOn(run.report, flags.failOn) || (isIncomplete ? 2 : 0);
 }
 
 async function renderFromTerminal(paths: readonly string[], flags: LintFlags): Promise<number> {
@@ -119,42 +121,83 @@ async function readFiles(
 	return { files: withinMemory([...read.files, ...piped]), skipped: read.skipped };
 }
 
-async function fixAll(files: Files, options: Options): Promise<Files> {
+/** The files as they are on the disk afterward. */
+interface Changed {
+	readonly files: Files;
+	/** A change that the user asked for was not made. */
+	readonly isRefused: boolean;
+}
+
+async function fixAll(sources: Files, options: Options): Promise<Changed> {
 	const { fixFiles } = await import('../config/lint/fix-files.ts');
-	const results = fixFiles(files, options);
+	const results = fixFiles(sources, options);
+	const watched = await readWatchedFiles();
+	const files = [...sources];
+	let isRefused = false;
 	for (const [index, { file, fixed }] of results.entries()) {
-		const { path, text } = file.source;
-		if (fixed > 0) {
-			await replaceText(path, files[index]?.text, text);
-			notify(t('{0}: {1} fixed.', path, fixed));
+		const before = sources[index];
+		if (!before || fixed === 0) {
+			continue;
+		}
+		if (await replaceText(before, file.source.text, ['--fix', ...listVersionFlags(options)], watched)) {
+			files[index] = file.source;
+			notify(t('{0}: {1} fixed.', before.path, fixed));
+		} else {
+			isRefused = true;
 		}
 	}
 	const left = results.reduce((sum, result) => sum + result.left, 0);
 	if (left > 0) {
 		notify(t('Fixes left for you to review: {0}. Use the quick fixes in VS Code, or edit the files.', left));
 	}
-	return results.map(({ file }) => file.source);
+	return { files, isRefused };
 }
 
-async function migrateAll(files: Files, options: Options): Promise<Files> {
+async function migrateAll(sources: Files, options: Options): Promise<Changed> {
 	const { migrateFiles } = await import('../config/lint/migrate.ts');
-	const migrated: Files[number][] = [];
-	for (const { source, text, to, refusals } of migrateFiles(files, options)) {
-		migrated.push({ ...source, text });
-		if (text !== source.text) {
-			await replaceText(source.path, source.text, text);
+	const watched = await readWatchedFiles();
+	const files: Files[number][] = [];
+	let isRefused = false;
+	for (const { source, text, to, refusals, ...result } of migrateFiles(sources, options)) {
+		const isChanged = text !== source.text;
+		const isWritten =
+			isChanged && (await replaceText(source, text, ['--migrate', ...listVersionFlags(options)], watched));
+		files.push(isWritten ? { ...source, text } : source);
+		isRefused ||= result.isRefused === true || isChanged !== isWritten;
+		if (isWritten) {
 			notify(t('{0}: migrated to {1}.', source.path, to));
 		}
 		notify(...refusals.map(refusal => t('{0}: not migrated: {1}', source.path, refusal)));
 	}
-	return migrated;
+	return { files, isRefused };
 }
 
-async function replaceText(path: string, before: string | undefined, after: string): Promise<void> {
+async function readWatchedFiles(): Promise<WatchedFiles> {
+	return (await import('../host/node/watched-manifests.ts')).findWatchedFiles();
+}
+
+function listVersionFlags({ targets: { kubernetes, etcd } }: Options): string[] {
+	return [...(kubernetes ? [`--kubernetes-version=${kubernetes}`] : []), ...(etcd ? [`--etcd-version=${etcd}`] : [])];
+}
+
+/** False for a file that a running kubelet watches: its change is printed instead. `option` made the change. */
+async function replaceText(
+	source: Files[number],
+	after: string,
+	option: readonly string[],
+	watched: WatchedFiles,
+): Promise<boolean> {
+	const { path } = source;
+	if (await watched.has(path)) {
+		const { describeWithheldChange } = await import('./withheld-change.ts');
+		notify(...describeWithheldChange(source, after, option));
+		return false;
+	}
 	const now = decodeFile((await readWithLimits(path)).bytes);
-	if (now.text !== before) {
+	if (now.text !== source.text) {
 		throw new ExpectedError(t('{0} was changed by another process and was not overwritten.', path));
 	}
 	// Ctrl-C must not leave the temporary file behind.
 	await uninterrupted(terminalHost(), () => replaceFile(path, now.encode(after)));
+	return true;
 }

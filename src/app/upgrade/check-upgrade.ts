@@ -4,6 +4,7 @@ import { compareVersions, minorOf, parseVersion, type Version } from '../../base
 import { hasKubeadmKind } from '../../config/analysis/config-signs.ts';
 import { rootOf } from '../../config/analysis/config-tree.ts';
 import { readScalar } from '../../config/kubeadm/value.ts';
+import { uncheckedFilesOf } from '../../config/lint/place.ts';
 import { targetVersion } from '../../config/lint/target-version.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
 import { parseFile } from '../../config/parse/parse.ts';
@@ -23,6 +24,7 @@ import { checkEtcd } from './etcd.ts';
 import { checkBackup, checkHealth } from './health.ts';
 import { checkRemoved } from './removed.ts';
 import { checkUndone } from './undone.ts';
+import { listUnjudgedApis } from './unjudged-apis.ts';
 import { type Upgrade } from './upgrade.ts';
 import { checkVersions } from './versions.ts';
 
@@ -97,30 +99,30 @@ export function checkUpgrade(input: UpgradeInput, to: Version, settings: CheckSe
 				upgradeStages.indexOf(a.stage) - upgradeStages.indexOf(b.stage) ||
 				severities.indexOf(a.severity) - severities.indexOf(b.severity),
 		);
+	const unjudged = listUnjudgedApis(input.files, to, items);
+	const unread = uncheckedFilesOf(
+		{ files: input.files.filter(({ source }) => source.doubt?.sign !== 'test-data') },
+		input.skipped,
+	);
+	const otherwise = unjudged.length + unread.length > 0 ? 'unknown' : decideWithoutErrors(input, upgrade);
 	return {
-		answer: items.some(({ severity }) => severity === 'error') ? 'no' : decideWithoutErrors(input, upgrade),
+		answer: items.some(({ severity }) => severity === 'error') ? 'no' : otherwise,
 		...(from && { from: minorOf(from) }),
 		to: minorOf(to),
 		items,
-		unseen: [...new Set([...results.filter(each => typeof each === 'string'), ...input.skipped])],
+		unseen: [...new Set([...results.filter(each => typeof each === 'string'), ...unjudged, ...input.skipped])],
 	};
 }
 
 function decideWithoutErrors(
-	{ run, skipped, files }: UpgradeInput,
+	{ run, files }: UpgradeInput,
 	{ facts, components, from }: Upgrade,
 ): UpgradeReport['answer'] {
-	if (skipped.length > 0) {
+	if (files.some(({ problems, source }) => problems[0]?.kind === 'invalid' && hasKubeadmKind(source.text))) {
 		return 'unknown';
 	}
 	if (!run) {
-		const isRead =
-			components.length > 0 &&
-			!files.some(
-				({ problems, source }) =>
-					problems.length > 0 && (hasKubeadmKind(source.text) || problems[0]?.kind === 'unreadable'),
-			);
-		return isRead ? 'files-only' : 'unknown';
+		return components.length > 0 ? 'files-only' : 'unknown';
 	}
 	const { verdicts, crashed, anomalies } = run.report;
 	const isCompared = verdicts.some(

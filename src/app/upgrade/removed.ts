@@ -3,7 +3,6 @@ import { minorOf, parseVersion } from '../../base/version.ts';
 import { fieldAt, rootOf, textAt } from '../../config/analysis/config-tree.ts';
 import { findHome } from '../../config/lint/document-homes.ts';
 import { lintParsed } from '../../config/lint/lint.ts';
-import { fewOf } from '../../config/lint/place.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
 import { readForRelease } from '../../config/upgrade/for-release.ts';
 import { ofSomeReleases } from '../../config/upgrade/lost-settings.ts';
@@ -99,7 +98,7 @@ function* checkSettings(files: readonly ParsedFile[], upgrade: Upgrade): Generat
 		}
 		said.add(finding.message);
 	}
-	yield* fewOf(later.uncheckedFiles ?? []);
+	yield* later.uncheckedFiles ?? [];
 }
 
 /** kubeadm replaces its own flags. */

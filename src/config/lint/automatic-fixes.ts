@@ -1,6 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
 import type { Report } from '../../engine/diagnose.ts';
-import type { ConfigDocument, ConfigNode, Targets } from '../../model/facts.ts';
+import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
 import { targetsOf, type Surroundings } from '../analysis/config-check.ts';
@@ -13,6 +13,7 @@ import { gapOf, schemaGapOf } from '../schema/coverage.ts';
 import { newestMinor } from '../schema/flags/kubernetes-flags.ts';
 import { etcdOf } from '../schema/targets.ts';
 import { findHome } from './document-homes.ts';
+import { hasPlaceholder, isSafeUnattended } from './fix-guard.ts';
 
 /**
  * Removes `automatic` from each fix whose rule relied on an assumption. Lint ends with this, so `--fix`, Fix All, a fix
@@ -44,19 +45,21 @@ export function withDecidedFixes(
 
 /** A rule judges the text as if a program of a known release read exactly that. This tests whether that is so. */
 function isAutomatic(
-	{ automatic }: Fix,
+	fix: Fix,
 	document: ConfigDocument,
 	file: ParsedFile,
 	documents: readonly ConfigDocument[],
 	targets: Targets,
 ): boolean {
+	const { automatic } = fix;
 	if (
 		!automatic ||
 		document.isPart ||
 		document.doubts ||
 		isPatchLike(document) ||
 		isTemplate(file) ||
-		hasAnchors(file)
+		hasAnchors(file) ||
+		!isSafeUnattended(fix, file)
 	) {
 		return false;
 	}
@@ -78,20 +81,6 @@ const isTemplate = memoize(
 			({ kind, root, withBranches }) => kind === skippedKind || withBranches !== undefined || hasPlaceholder(root),
 		),
 );
-
-/** Also true for directives of a patch, such as `$patch`. */
-function hasPlaceholder(node: ConfigNode): boolean {
-	switch (node.kind) {
-		case 'map':
-			return (
-				node.isOpen === true || node.entries.some(({ key, value }) => key.startsWith('$') || hasPlaceholder(value))
-			);
-		case 'list':
-			return node.items.some(hasPlaceholder);
-		case 'scalar':
-			return node.opaque === true;
-	}
-}
 
 /** The change of a value with a YAML anchor also changes each place that refers to it. */
 const hasAnchors = memoize(({ source }: ParsedFile): boolean =>

@@ -2,8 +2,9 @@ import { findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { TextEdit } from '../../model/fix.ts';
 import { targetsOf } from '../analysis/config-check.ts';
-import { configDocumentsOf, editsOf, parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
+import { configDocumentsOf, parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
 import { addedErrors, addedErrorsInWords, changeOf, nearestFiles, type ChangeContext } from './added-errors.ts';
+import { guardedEdits, type GuardedEdits } from './fix-guard.ts';
 import { lintParsed, type LintOptions, type LintRun } from './lint.ts';
 
 export type FixOptions = LintOptions & ChangeContext;
@@ -22,15 +23,12 @@ interface Candidate {
 }
 
 /** The edits of a finding's fix, or why it is not offered; undefined if there is none. */
-export function offeredFix(
-	finding: Finding,
-	file: ParsedFile,
-	context: ChangeContext,
-): { readonly edits: readonly TextEdit[] } | { readonly refusal: string } | undefined {
-	const edits = finding.fix && editsOf(finding.fix, file);
-	if (!edits) {
-		return undefined;
+export function offeredFix(finding: Finding, file: ParsedFile, context: ChangeContext): GuardedEdits | undefined {
+	const guarded = finding.fix && guardedEdits(finding.fix, file, context);
+	if (!guarded || 'refusal' in guarded) {
+		return guarded;
 	}
+	const { edits } = guarded;
 	// The errors that a syntax error was hiding are not new.
 	const errors = finding.anchor?.kind === 'syntax' ? [] : addedErrors([changeOf(file, edits)], context, [finding]);
 	return errors.length > 0 ? { refusal: addedErrorsInWords(errors) } : { edits };
@@ -99,15 +97,19 @@ export function fixFile(start: ParsedFile, options: FixOptions): Fixed {
 	const targets = targetsOf(start.configs[0], documents, options.targets);
 	let file = start;
 	let fixed = 0;
+	const editsFor = ({ fix }: Finding): readonly TextEdit[] | undefined => {
+		const guarded = fix && guardedEdits(fix, file, { targets });
+		return guarded && 'edits' in guarded ? guarded.edits : undefined;
+	};
 	for (let round = 0; ; round++) {
 		const findings = findingsOf(lintParsed([file], { ...options, targets }).report).filter(({ fix }) => fix);
 		const candidates = findings.flatMap(finding => {
-			const edits = finding.fix?.automatic && editsOf(finding.fix, file);
+			const edits = finding.fix?.automatic && editsFor(finding);
 			return edits ? [{ finding, edits }] : [];
 		});
 		const chosen = round < maxRounds ? withHarmless([], candidates, file, options) : [];
 		if (chosen.length === 0) {
-			return { file, fixed, left: findings.filter(({ fix }) => fix && editsOf(fix, file)).length };
+			return { file, fixed, left: findings.filter(editsFor).length };
 		}
 		fixed += chosen.length;
 		file = changeOf(

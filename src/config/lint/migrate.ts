@@ -1,11 +1,14 @@
 import { t } from '../../base/localize.ts';
 import { defaultSettings } from '../../engine/check.ts';
 import { isWhole, targetsOf } from '../analysis/config-check.ts';
-import { configDocumentsOf, editsOf, parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
+import { findConfigSigns } from '../analysis/config-signs.ts';
+import { configDocumentsOf, parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
+import { positionIn } from '../parse/location.ts';
 import { migrationOf, newestApi, type Migration } from '../schema/kubeadm-migration.ts';
 import { kubeadmApis } from '../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../schema/targets.ts';
 import { addedErrors, addedErrorsInWords, changeOf, nearestFiles, type ChangeContext } from './added-errors.ts';
+import { guardedEdits } from './fix-guard.ts';
 
 /** Target version of a migration. */
 export const newestKubeadmApi = 'kubeadm.k8s.io/v1beta4';
@@ -17,6 +20,8 @@ export interface Migrated {
 	readonly to: string;
 	/** What must change before the rest can be migrated to the newest API version. */
 	readonly refusals: readonly string[];
+	/** Set if a document stays older than its Kubernetes version allows, or that version is not known. */
+	readonly isRefused?: true;
 }
 
 /** Migrates each file with the others as its context. */
@@ -39,6 +44,7 @@ export function migrateFile(
 	let file = parseFile(source);
 	let written = newestKubeadmApi;
 	const refusals: string[] = [];
+	const limits: string[] = [];
 	const documents = configDocumentsOf({ files: [file, ...(context.others ?? [])] });
 	const targets = targetsOf(file.configs[0], documents, context.targets);
 	for (const id of new Set(file.configs.map(({ bundle }) => bundle))) {
@@ -59,7 +65,7 @@ export function migrateFile(
 				newestKubeadmApi,
 			)
 		) {
-			refusals.push(
+			limits.push(
 				t(
 					'kubeadm {0} cannot read {1}. Migrate when you upgrade: first set the Kubernetes version to {2} or later.',
 					`1.${minor}`,
@@ -69,7 +75,25 @@ export function migrateFile(
 			);
 		}
 	}
-	return { text: file.source.text, to: written, refusals };
+	const unread = findUnreadApi(file);
+	if (unread !== undefined && refusals.length === 0) {
+		refusals.push(t('Quorum cannot read the configuration in line {0}. Change it by hand.', unread));
+	}
+	const all = [...new Set([...refusals, ...limits])];
+	return { text: file.source.text, to: written, refusals: all, ...(refusals.length > 0 && { isRefused: true }) };
+}
+
+/** The line of an old API version that belongs to no document, as in a program or in a template that was skipped. */
+function findUnreadApi({ source, documents, configs }: ParsedFile): number | undefined {
+	const lineOf = (offset: number): number => positionIn(source, offset).line;
+	const old = findConfigSigns(source.text).filter(({ start }) =>
+		/^\S+\s*\S{0,2}kubeadm\.k8s\.io\/v1beta[123]\b/.test(source.text.slice(start, start + 60)),
+	);
+	const known = new Set(configs.filter(({ apiVersion }) => /\/v1\w+$/.test(apiVersion)).map(({ id }) => id));
+	const read = (old.length === 0 ? [] : documents)
+		.filter(({ id }) => known.has(id))
+		.map(document => lineOf(document.find(['apiVersion'], 'key').start));
+	return old.map(({ start }) => lineOf(start)).find(line => !read.includes(line));
 }
 
 /** The migrated file, or the reason against it. */
@@ -77,13 +101,16 @@ function migrate(file: ParsedFile, migration: Migration, context: ChangeContext)
 	if ('refusal' in migration) {
 		return migration.refusal;
 	}
-	// The lines that are not in the document would keep the old format.
-	const isIncomplete = file.configs.some(document => document.withBranches ?? (file.embedded && !isWhole(document)));
-	const edits = isIncomplete ? undefined : editsOf({ title: '', edits: migration.edits }, file);
-	if (!edits) {
+	const guarded = guardedEdits({ title: '', edits: migration.edits }, file, context);
+	if (guarded && 'refusal' in guarded) {
+		return guarded.refusal;
+	}
+	// An example in a manual can show only a part of a file.
+	const isExample = file.embedded && file.configs.some(document => !document.isPart && !isWhole(document));
+	if (!guarded || isExample) {
 		return t('This file cannot be migrated without losing content.');
 	}
-	const change = changeOf(file, edits);
+	const change = changeOf(file, guarded.edits);
 	const errors = addedErrors([change], context);
 	return errors.length > 0 ? addedErrorsInWords(errors) : change.after;
 }

@@ -15,6 +15,7 @@ import {
 } from '../parse/index.ts';
 import { withProposedChange } from './not-applied.ts';
 import { findResourceMap } from './resource-entry.ts';
+import { listUncheckedParts } from './unchecked-parts.ts';
 
 /** The files of a workspace that describe a cluster. */
 export interface Workspace {
@@ -27,7 +28,7 @@ export interface Workspace {
 /** Creates a workspace from parsed files; a check reports invalid YAML. */
 export function lintedWorkspace(set: ManifestSet, skipped: readonly string[]): Workspace {
 	const problems = problemsOf(set).filter(({ kind }) => kind !== 'invalid');
-	return { set, specs: [], notes: [...notesOf(problems), ...fewOf(skipped)] };
+	return { set, specs: [], notes: [...notesOf(problems), ...fewOf(listUncheckedParts(set)), ...fewOf(skipped)] };
 }
 
 /** Adds locations in these files and messages about them to a report. */
@@ -148,7 +149,7 @@ export function notesOf(problems: readonly FileProblem[]): string[] {
 /** One sentence for each file that no check reads, or only in part. A check reports invalid YAML. */
 export function uncheckedFilesOf(set: ManifestSet, skipped: readonly string[]): string[] {
 	const problems = set.files.flatMap(file => file.problems.find(({ kind }) => kind !== 'invalid') ?? []);
-	return [...problems.map(noteOf), ...skipped];
+	return [...problems.map(noteOf), ...listUncheckedParts(set), ...skipped];
 }
 
 function noteOf({ path, kind, line, reason }: FileProblem): string {

@@ -2,10 +2,11 @@ import { defaultSettings } from '../../engine/check.ts';
 import type { Finding, Proposal, ShownChange } from '../../model/finding.ts';
 import type { Fix, TextEdit } from '../../model/fix.ts';
 import { fieldAt, rootOf } from '../analysis/config-tree.ts';
-import { applyEdits, editsOf, type ManifestSet } from '../parse/index.ts';
+import { applyEdits, type ManifestSet } from '../parse/index.ts';
 import { componentsOf, settingOf } from '../schema/components.ts';
 import type { Component } from '../schema/settings.ts';
 import { addedErrors, changeOf, nearestFiles } from './added-errors.ts';
+import { guardedEdits } from './fix-guard.ts';
 import { hasProposal, proposalFix, type Concerned } from './proposal-fix.ts';
 
 /** The edits that fix a finding in one file. */
@@ -22,7 +23,10 @@ export function proposedChanges(finding: Finding, set: ManifestSet): ProposedCha
 	const fixes = fix ? [fix] : proposal ? fixesOf(proposal, set) : [];
 	const changes = set.files.flatMap(file => {
 		const own = fixes.filter(({ edits }) => edits.every(edit => file.documents.some(({ id }) => id === edit.document)));
-		const edits = own.flatMap(each => editsOf(each, file) ?? []).sort((a, b) => a.start - b.start);
+		const edits = own
+			.map(each => guardedEdits(each, file, { targets: {}, others: set.files }))
+			.flatMap(guarded => (guarded && 'edits' in guarded ? guarded.edits : []))
+			.sort((a, b) => a.start - b.start);
 		return edits.length === 0 ? [] : [{ edits, ...changeOf(file, edits) }];
 	});
 	const [first] = changes;

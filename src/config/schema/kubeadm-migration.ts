@@ -23,7 +23,8 @@ export function newestApi(minor: number): string | undefined {
  */
 export function migrationOf(bundle: readonly ConfigDocument[], to: string): Migration | undefined {
 	const old = bundle.filter(
-		({ kind, apiVersion, isPart }) => kind.startsWith('kubeadm/') && !isPart && isOlder(apiVersion, to),
+		({ kind, apiVersion, isPart, isUnfinished }) =>
+			kind.startsWith('kubeadm/') && (!isPart || isUnfinished) && isOlder(apiVersion, to),
 	);
 	const edits: FixEdit[] = [];
 	for (const document of old) {
@@ -38,7 +39,7 @@ export function migrationOf(bundle: readonly ConfigDocument[], to: string): Migr
 }
 
 /** Only API versions with known fields can be migrated. */
-function isOlder(version: string, to: string): boolean {
+export function isOlder(version: string, to: string): boolean {
 	const known = [version, to].every(each => knownApiVersions.includes(each));
 	return known && versions.includes(version) && versions.indexOf(version) < versions.indexOf(to);
 }

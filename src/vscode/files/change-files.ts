@@ -2,8 +2,16 @@ import { Range, Uri, window, workspace, WorkspaceEdit, type TextDocument } from 
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isLiveManifest } from '../../config/editor/live-manifest.ts';
+import type { ParsedFile } from '../../config/parse/index.ts';
 import type { App } from '../app.ts';
 import { findFinding } from '../findings/find-finding.ts';
+import { manifestKnowledgeOf } from '../language/manifest-knowledge.ts';
+import {
+	confirmRestart,
+	describeUnknownQuorum,
+	mayRestartPod,
+	type ManifestKnowledge,
+} from '../language/restart-question.ts';
 import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
 /**
@@ -31,10 +39,8 @@ export async function changeFiles(app: App, from?: unknown, key?: unknown, only?
 	const texts = files.map(({ path, text }) => ({ path, text: documents.get(path)?.getText() ?? text }));
 	const set = ownSetOf(run, parseFiles(texts));
 	const changes = proposedChanges(finding, set).filter(isWanted);
-	const restartsPod = set.files.some(file => {
-		const uri = documents.get(file.source.path)?.uri;
-		return uri && isLiveManifest(uri.path, file);
-	});
+	const manifests = manifestKnowledgeOf(app);
+	const live = await findLiveManifest(set.files, documents, manifests);
 	const preview = changes.length > 1 ? { needsConfirmation: true, label: finding.title } : undefined;
 	const edit = new WorkspaceEdit();
 	for (const { path, edits } of changes) {
@@ -48,16 +54,16 @@ export async function changeFiles(app: App, from?: unknown, key?: unknown, only?
 	if (edit.size === 0) {
 		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
 	}
-	if (restartsPod && !preview && !(await confirmRestart([...documents.values()]))) {
+	if (live && !preview && !(await confirmRestart(live.document, manifests))) {
 		return [];
 	}
-	if (restartsPod && preview) {
-		// The preview shows no label unless the user groups it by type.
-		void window.showWarningMessage(
-			t(
-				'In the preview, select the box of one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
-			),
+	if (live && preview) {
+		const quorum = (await manifests.describeQuorum(live.document.uri, live.file)) ?? describeUnknownQuorum();
+		const advice = t(
+			'In the preview, select the box of one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
 		);
+		// The preview shows no label unless the user groups it by type.
+		void window.showWarningMessage(`${advice} ${quorum}`);
 	}
 	await workspace.applyEdit(edit);
 	const changed = texts
@@ -85,18 +91,17 @@ export async function changeFiles(app: App, from?: unknown, key?: unknown, only?
 	return changed;
 }
 
-/** Throws if the file changes while the question is open, because the edit would then miss its place. */
-async function confirmRestart(documents: readonly TextDocument[]): Promise<boolean> {
-	const versions = documents.map(({ version }) => version);
-	const change = t('Change File');
-	const detail = t('Auto Save saves at once. Make sure that all other members are healthy first.');
-	const answer = await window.showWarningMessage(
-		t('If a kubelet watches this manifest, saving it restarts its pod.'),
-		{ modal: true, detail },
-		change,
-	);
-	if (documents.some(({ version }, index) => version !== versions[index])) {
-		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
+/** These files are known to configure a running cluster, so the name of their folder is enough. */
+async function findLiveManifest(
+	files: readonly ParsedFile[],
+	documents: ReadonlyMap<string, TextDocument>,
+	manifests: ManifestKnowledge,
+): Promise<{ readonly file: ParsedFile; readonly document: TextDocument } | undefined> {
+	for (const file of files) {
+		const document = documents.get(file.source.path);
+		if (document && (isLiveManifest(document.uri.path, file) || (await mayRestartPod(document, manifests)))) {
+			return { file, document };
+		}
 	}
-	return answer === change;
+	return undefined;
 }

@@ -12,6 +12,8 @@ import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { lintOptions } from '../language/finding-diagnostics.ts';
 import { findFixedFile, prepareFix } from '../language/fix-elsewhere.ts';
+import { manifestKnowledgeOf } from '../language/manifest-knowledge.ts';
+import { confirmRestart, mayRestartPod } from '../language/restart-question.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
 import { withProgress } from '../ui/progress.ts';
 import { dayAndTime } from '../ui/time.ts';
@@ -96,8 +98,14 @@ export async function fixForUpgrade(app: App, item: unknown): Promise<void> {
 	if (!shown || !fix || !file || !uri) {
 		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
 	}
-	const { input, to, panel } = shown;
-	const edit = await prepareFix(fix, file, uri);
+	const { input, to, panel, report } = shown;
+	// Until the upgrade, the present release reads the file.
+	const targets = { ...lintOptions().targets, ...(report.from !== undefined && { kubernetes: report.from }) };
+	const [document, manifests] = [await workspace.openTextDocument(uri), manifestKnowledgeOf(app)];
+	if ((await mayRestartPod(document, manifests)) && !(await confirmRestart(document, manifests))) {
+		return;
+	}
+	const edit = await prepareFix(fix, file, uri, { targets, others: input.files });
 	const isApplied = typeof edit !== 'string' && (await workspace.applyEdit(edit));
 	const again = await withProgress(t('Reading files…'), ({ signal }) => readUpgradeInput(app, input.run, signal));
 	if (again) {

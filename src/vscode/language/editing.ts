@@ -15,6 +15,7 @@ import type { ReadCertificates } from './certificates-beside.ts';
 import { FileFindings } from './file-findings.ts';
 import { Fixes } from './fixes.ts';
 import { registerForOurLanguages } from './ours.ts';
+import type { ManifestKnowledge } from './restart-question.ts';
 import { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 import { VersionStatus } from './version-status.ts';
@@ -25,11 +26,12 @@ import { readTargets } from '../settings.ts';
 export function registerEditing(
 	{ log, extensionUri, editing }: Pick<App, 'log' | 'extensionUri' | 'editing'>,
 	certificates?: ReadCertificates,
+	manifests?: ManifestKnowledge,
 ): Disposable {
 	const { understood } = editing;
 	const together = new Together(log, editing, certificates);
 	const findings = new FileFindings(log, editing, together);
-	const fixes = new Fixes(findings, understood, together);
+	const fixes = new Fixes(findings, understood, together, manifests);
 	const yamlExtension = new YamlExtension(log, extensionUri);
 	return Disposable.from(
 		together,
@@ -38,6 +40,9 @@ export function registerEditing(
 		new VersionStatus(understood, log),
 		commands.registerCommand(Fixes.fixAllCommand, (uri: unknown, isOnSave: unknown) =>
 			fixes.applyAll(uri, isOnSave === true),
+		),
+		commands.registerCommand(Fixes.askCommand, (edit: unknown, version: unknown) =>
+			fixes.applyToManifest(edit, version),
 		),
 		registerForOurLanguages(ours =>
 			Disposable.from(

@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { fixFile } from '../../config/lint/fix-files.ts';
 import { replacement } from './code-actions.ts';
 import { lintOptions } from './finding-diagnostics.ts';
+import { confirmRestart, mayRestartPod, type ManifestKnowledge } from './restart-question.ts';
 import type { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 import { whyUnsafeToSave } from './unsafe-to-save.ts';
@@ -10,10 +11,18 @@ import { whyUnsafeToSave } from './unsafe-to-save.ts';
 /** Each attempt is for a newer text. */
 const maxAttempts = 3;
 
-/** Applies the automatic fixes to a document, without saving it. `isOnSave`: nothing to fix is not worth a message. */
+interface FixAllContext {
+	readonly understood: Understood;
+	readonly together: Together;
+	readonly manifests: ManifestKnowledge | undefined;
+	/** Nothing to fix is then not worth a message, and saving does not wait for a question. */
+	readonly isOnSave: boolean;
+}
+
+/** Applies the automatic fixes to a document, without saving it. */
 export async function fixAllIn(
 	document: TextDocument,
-	{ understood, together, isOnSave }: { understood: Understood; together: Together; isOnSave: boolean },
+	{ understood, together, manifests, isOnSave }: FixAllContext,
 ): Promise<void> {
 	for (let attempt = 0; attempt < maxAttempts && !document.isClosed; attempt++) {
 		const { version } = document;
@@ -39,6 +48,20 @@ export async function fixAllIn(
 		if (unsafe !== undefined) {
 			void window.showWarningMessage(unsafe);
 			return;
+		}
+		if (await mayRestartPod(document, manifests)) {
+			if (isOnSave) {
+				void window.showInformationMessage(
+					t('Fixes on save leave this manifest alone, because a change restarts its pod. Use the quick fixes.'),
+				);
+				return;
+			}
+			if (!(await confirmRestart(document, manifests))) {
+				return;
+			}
+		}
+		if (document.version !== version) {
+			continue;
 		}
 		// VS Code refuses the edit if the user has typed since this version.
 		if (await workspace.applyEdit(replacement(document, result.file.source.text))) {

@@ -4,6 +4,7 @@ import {
 	CodeActionTriggerKind,
 	window,
 	workspace,
+	WorkspaceEdit,
 	type CancellationToken,
 	type CodeActionContext,
 	type CodeActionProvider,
@@ -11,9 +12,11 @@ import {
 	type TextDocument,
 } from 'vscode';
 import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
 import type { FileFindings } from './file-findings.ts';
 import { diagnosticOf } from './finding-diagnostics.ts';
 import { isOurs } from './ours.ts';
+import type { ManifestKnowledge } from './restart-question.ts';
 import type { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 
@@ -24,16 +27,19 @@ const yieldMs = 10;
 export class Fixes implements CodeActionProvider {
 	static readonly fixAll = CodeActionKind.SourceFixAll.append('quorum');
 	static readonly fixAllCommand = 'quorum.applyAllFixes';
+	static readonly askCommand = 'quorum.applyFixToManifest';
 	static readonly migrate = CodeActionKind.RefactorRewrite.append('quorum');
 	static readonly kinds = [CodeActionKind.QuickFix, Fixes.fixAll, Fixes.migrate];
 	readonly #findings: FileFindings;
 	readonly #understood: Understood;
 	readonly #together: Together;
+	readonly #manifests: ManifestKnowledge | undefined;
 
-	constructor(findings: FileFindings, understood: Understood, together: Together) {
+	constructor(findings: FileFindings, understood: Understood, together: Together, manifests?: ManifestKnowledge) {
 		this.#findings = findings;
 		this.#understood = understood;
 		this.#together = together;
+		this.#manifests = manifests;
 	}
 
 	/**
@@ -61,7 +67,19 @@ export class Fixes implements CodeActionProvider {
 				: workspace.textDocuments.find(each => each.uri.toString() === uri);
 		if (document) {
 			const { fixAllIn } = await import('./fix-all.ts');
-			await fixAllIn(document, { understood: this.#understood, together: this.#together, isOnSave });
+			await fixAllIn(document, {
+				understood: this.#understood,
+				together: this.#together,
+				manifests: this.#manifests,
+				isOnSave,
+			});
+		}
+	}
+
+	/** Applies a quick fix to a manifest if the user accepts the restart of its pod. */
+	async applyToManifest(edit: unknown, version: unknown): Promise<void> {
+		if (edit instanceof WorkspaceEdit) {
+			await (await import('./restart-question.ts')).applyAfterQuestion(edit, version, this.#manifests);
 		}
 	}
 
@@ -101,7 +119,11 @@ export class Fixes implements CodeActionProvider {
 		if (isOld) {
 			actions.push(...migrationsOf(document, file, others, Fixes.migrate));
 		}
-		return [...(await disabledIfUnsafe(document, actions)), ...elsewhere];
+		const { mayRestartPod, withRestartQuestion } = await import('./restart-question.ts');
+		const isLive = memoize((changed: TextDocument) => mayRestartPod(changed, this.#manifests));
+		const offered = [...(await disabledIfUnsafe(document, actions)), ...elsewhere];
+		const asking = await Promise.all(offered.map(action => withRestartQuestion(action, Fixes.askCommand, isLive)));
+		return document.version === version ? asking : [];
 	}
 }
 

@@ -4,6 +4,7 @@ import type { ReadCertificates } from './certificates-beside.ts';
 import { ClusterLens } from './cluster-lens.ts';
 import { registerEditing } from './editing.ts';
 import { registerLogFindings } from './log-findings.ts';
+import { manifestKnowledgeOf } from './manifest-knowledge.ts';
 import { isOwnMarker } from './marker.ts';
 import { registerForOurLanguages } from './ours.ts';
 import type { Understood } from './understood.ts';
@@ -16,7 +17,7 @@ export function registerLanguage(app: App): Disposable {
 		registerLogFindings(app.log),
 		// VS Code lists the actions of later providers first, and a fix belongs before "Explain".
 		registerForOurLanguages(registerFindingActions),
-		registerEditing(app, readCertificates),
+		registerEditing(app, readCertificates, manifestKnowledgeOf(app)),
 		lens,
 		registerForOurLanguages(ours => registerProviders(ours, understood, lens)),
 	);

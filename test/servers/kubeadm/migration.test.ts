@@ -6,6 +6,7 @@ import { rootOf } from '../../../src/config/analysis/config-tree.ts';
 import { goDuration } from '../../../src/base/formats/go-duration.ts';
 import { parseFile } from '../../../src/config/parse/index.ts';
 import { unknownFieldsOf } from '../../../src/config/schema/unknown-fields.ts';
+import { defaultSettings } from '../../../src/engine/check.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 import { casesFor } from './cases.ts';
 import { basesFor, kubeadmOf } from './oracle.ts';
@@ -15,6 +16,8 @@ import { migrate, validate } from './validate.ts';
 const texts = [...basesFor('1.30'), ...casesFor('1.30')].map(text =>
 	text.replace(/(?<=ersion: v?)1\.30\.\d+/g, '1.36.1'),
 );
+
+const context = { settings: defaultSettings, targets: { kubernetes: '1.36.1' } };
 
 const timeout = /controlPlaneComponentHealthCheck: (\S+)/;
 
@@ -70,13 +73,13 @@ describe('migrateFile compared to kubeadm @release', function () {
 				if (!theirs) {
 					continue;
 				}
-				const { text: ours, to, refusals } = migrateFile({ path: old, text });
+				const { text: ours, to, refusals } = migrateFile({ path: old, text }, context);
 				assert.deepEqual(refusals, [], text);
 				assert.ok(!ours.includes('v1beta3'), ours);
 				for (const version of ['v1beta1', 'v1beta2']) {
 					const older = asOlder(text, version);
 					if (older !== undefined) {
-						assert.deepEqual(migrateFile({ path: old, text: older }), { text: ours, to, refusals: [] }, older);
+						assert.deepEqual(migrateFile({ path: old, text: older }, context), { text: ours, to, refusals: [] }, older);
 						ofOlder += 1;
 					}
 				}

@@ -1,6 +1,8 @@
 import { automaticIfSame } from '../../analysis/automatic-fix.ts';
-import { configCheck, type Surroundings } from '../../analysis/config-check.ts';
+import { configCheck, isWhole, type Surroundings } from '../../analysis/config-check.ts';
 import { fieldAt, isOpaque, problemAt, rootOf, setFix, textAt, type Site } from '../../analysis/config-tree.ts';
+import { isIncomplete } from '../../../model/doubt.ts';
+import type { ConfigDocument } from '../../../model/facts.ts';
 import type { Problem, Severity } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
 import { apiVersionsOf } from '../../schema/config-fields.ts';
@@ -30,7 +32,6 @@ export default configCheck({
 	// Source: kubeadm's validateSupportedVersion; pull request 136016 of Kubernetes for v1beta3.
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'kind/'],
-	wholes: true,
 	*each(root, around) {
 		const { bundle, targets } = around;
 		const gap = schemaGapOf(around, newestMinor);
@@ -39,7 +40,7 @@ export default configCheck({
 		const api = kubeadmApis[apiVersion];
 		const { version } = kubernetesOf(bundle, targets);
 		const minor = version.major === 1 ? version.minor : newestKubernetes.minor;
-		if (!site || isOpaque(site)) {
+		if (!site || isOpaque(site) || !keepsApiVersion(root.document)) {
 			return;
 		}
 		// Recognition has corrected the group, so that the other rules apply.
@@ -55,6 +56,12 @@ export default configCheck({
 		yield* kind.startsWith('kubeadm/') && api ? judgeKubeadmApi(site, api, reader) : judgeOtherApi(site, reader);
 	},
 });
+
+/** A script that appends to a document does not change its first line. A condition around it is often about the release. */
+function keepsApiVersion(document: ConfigDocument): boolean {
+	const { isUnfinished, withBranches, doubts } = document;
+	return isWhole(document) || (isUnfinished === true && !withBranches && !doubts?.some(isIncomplete));
+}
 
 /** The release that reads the file. */
 interface Reader {

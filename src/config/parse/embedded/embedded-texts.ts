@@ -2,6 +2,8 @@ import { findConfigSigns } from '../../analysis/config-signs.ts';
 import { startOfLine } from '../yaml/yaml-spans.ts';
 import { toVariable } from './directives.ts';
 import { findEnclosure, type Enclosure } from './enclosures.ts';
+import { readHost } from './host-commands.ts';
+import { findLaterUse, type LaterUse } from './later-use.ts';
 
 /** A configuration inside a file of another language. */
 export interface EmbeddedText extends Enclosure {
@@ -11,13 +13,15 @@ export interface EmbeddedText extends Enclosure {
 	readonly margin: string;
 	/** The host can merge it with more, or append to it. */
 	readonly isPart: boolean;
+	/** Set unless the host gives the text to its program as it is. */
+	readonly laterUse: LaterUse | undefined;
 }
 
 const maxSigns = 200;
 
 /** The configurations in a script, a playbook, a module of Terraform or a manual, in their order. */
 export function findEmbeddedTexts(host: string): EmbeddedText[] {
-	const texts: EmbeddedText[] = [];
+	const texts: Omit<EmbeddedText, 'isPart' | 'laterUse'>[] = [];
 	for (const { start, isOfKubeadm } of findConfigSigns(host).slice(0, maxSigns)) {
 		const after = texts.at(-1)?.end ?? 0;
 		const enclosure = start < after ? undefined : findEnclosure(host, start);
@@ -27,21 +31,23 @@ export function findEmbeddedTexts(host: string): EmbeddedText[] {
 		}
 		const margin = host.slice(Math.max(enclosure.start, startOfLine(host, start)), start);
 		if (margin.trim() === '') {
-			texts.push({ ...enclosure, margin, text: toYaml(host, enclosure, margin), isPart: isPart(host, enclosure) });
+			texts.push({ ...enclosure, margin, text: toYaml(host, enclosure, margin) });
 		}
 	}
-	return texts;
+	if (texts.length === 0) {
+		return [];
+	}
+	const around = readHost(host, texts);
+	return texts.map(text => {
+		const laterUse = findLaterUse(around, text);
+		return { ...text, laterUse, isPart: laterUse?.kind === 'appends' || isPart(host, text) };
+	});
 }
 
-const appending = /(?:>>|\btee +(?:-a|--append)) *["']?([^\s"'<|;]+)/g;
-
 function isPart(host: string, { form, opener, end }: Enclosure): boolean {
-	const command = form === 'string' ? (host.slice(end, end + 200).split('\n')[0] ?? '') : opener;
-	const toWords = (text: string): string => text.replace(/["'{}]/g, '');
-	const isAppended = [...host.matchAll(appending)].some(([, file = '']) => toWords(command).includes(toWords(file)));
 	// Its function or group can print more.
 	const isPrinted = /^\s*cat +<<[^>|]*$/.test(opener) && !/^.*\r?\n\s*[})]/.test(host.slice(end, end + 200));
-	return form === 'map' || isAppended || isPrinted || /patch|^\s*(?:- +|block: *)\|/i.test(opener);
+	return form === 'map' || isPrinted || /patch|^\s*(?:- +|block: *)\|/i.test(opener);
 }
 
 /** What a shell or Ruby replaces, and a reader of YAML would not take for a variable. */

@@ -1,18 +1,20 @@
 import assert from 'node:assert/strict';
 import { migrateFile } from '../../../../src/config/lint/migrate.ts';
-import { findings } from '../lint-of.ts';
+import { findings, options } from '../lint-of.ts';
 
 const v3 = 'apiVersion: kubeadm.k8s.io/v1beta3\n';
 const v4 = 'apiVersion: kubeadm.k8s.io/v1beta4\n';
 
+const context = { ...options, targets: { kubernetes: '1.36' } };
+
 function migrated(text: string): string {
-	const { text: after, refusals } = migrateFile({ path: 'f.yaml', text });
+	const { text: after, refusals } = migrateFile({ path: 'f.yaml', text }, context);
 	assert.deepEqual(refusals, []);
 	return after;
 }
 
 function refused(text: string): string {
-	const { text: after, refusals } = migrateFile({ path: 'f.yaml', text });
+	const { text: after, refusals } = migrateFile({ path: 'f.yaml', text }, context);
 	assert.equal(after, text);
 	return refusals.join('\n');
 }

@@ -69,15 +69,19 @@ describe('a configuration inside another file', () => {
 			'localAPIEndpoint:',
 			'  advertiseAddress: $1',
 		);
-		assert.deepEqual(judge('a.sh', hosts['init.sh'](text)), { found: [], fixed: undefined, unchecked: [] });
+		assert.deepEqual(judge('a.sh', hosts['init.sh'](text)), {
+			found: [],
+			fixed: undefined,
+			unchecked: ['a.sh:8 inserts text that was not checked. Check the file that results from it.'],
+		});
 	});
 
 	it('misses nothing that a script appends, and does not migrate a half', () => {
 		const join = 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: JoinConfiguration\n';
 		const text = `${hosts['init.sh'](join)}cat discovery >> k.yaml\n`;
 		assert.match(judge('a.sh', hosts['init.sh'](join)).found.join(), /error discovery-invalid/);
-		assert.deepEqual(judge('a.sh', text).found, []);
-		assert.equal(migrateFile({ path: 'a.sh', text }).text, text);
+		assert.deepEqual(judge('a.sh', text).found, ['info api-version-unsupported kubeadm.k8s.io/v1beta3']);
+		assert.equal(migrateFile({ path: 'a.sh', text }, { ...options, targets: { kubernetes: '1.36' } }).text, text);
 	});
 
 	it('reads a variable of Ansible, and keeps two texts apart', () => {
