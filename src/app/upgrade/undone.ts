@@ -5,10 +5,12 @@ import { rootOf } from '../../config/analysis/config-tree.ts';
 import { readWithPatches, type Configuration } from '../../config/kubeadm/configuration.ts';
 import type { StaticPod } from '../../config/kubeadm/static-pods.ts';
 import { lintParsed } from '../../config/lint/lint.ts';
+import { locationOf } from '../../config/parse/location.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
 import { applyPatches, buildPatchedPods } from '../../config/patches/apply-patches.ts';
 import { readPatchDirectory } from '../../config/patches/find-patches.ts';
 import { listPatchSets } from '../../config/patches/patch-sets.ts';
+import { findContainerChanges } from '../../config/upgrade/container-changes.ts';
 import { keepSettingsFix, listCommon } from '../../config/upgrade/keep-settings.ts';
 import { readKubeletFields } from '../../config/upgrade/kubelet-settings.ts';
 import { findNearestClusters, isWrittenByKubeadm } from '../../config/upgrade/own-configuration.ts';
@@ -38,10 +40,34 @@ export function* checkUndone(upgrade: Upgrade): Generator<UpgradeResult> {
 		};
 	}
 	yield* upgrade.diagnosis ? checkCluster(upgrade) : checkFiles(upgrade.files, upgrade);
+	yield* checkContainers(upgrade.diagnosis ? upgrade.clusterFiles : upgrade.files);
+}
+
+/** Variables, resources and probes. A change that several nodes have is reported at the first. */
+function* checkContainers(files: readonly ParsedFile[]): Generator<UpgradeResult> {
+	const documents = files.flatMap(({ configs }) => configs);
+	const said = new Set<string>();
+	for (const manifest of documents.filter(
+		each => each.kind === 'static-pod' && !each.doubts && isWrittenByKubeadm(each),
+	)) {
+		const pods = findNearestClusters(manifest, documents).flatMap(cluster => listPods(cluster, documents));
+		const file = files.find(({ configs }) => configs.includes(manifest));
+		if (pods.length === 0) {
+			yield t('Variables in the manifests: this needs the ClusterConfiguration.');
+		}
+		for (const { site, message, remedy } of findContainerChanges(rootOf(manifest), pods)) {
+			const range = file?.documents.find(({ id }) => id === manifest.id)?.find(site.path, 'key');
+			const location = file && range && locationOf({ path: file.source.path, ...range }, { files });
+			if (!said.has(message)) {
+				yield { stage: 'undone', severity: 'warning', message, remedy, ...(location && { location }) };
+			}
+			said.add(message);
+		}
+	}
 }
 
 function describeRest(): string {
-	return t('Other manual changes of the manifests, such as variables, resources, probes and removed flags.');
+	return t('Other manual changes of the manifests, such as removed flags, other containers and values of variables.');
 }
 
 function* checkFiles(files: readonly ParsedFile[], { settings, diagnosis }: Upgrade): Generator<UpgradeResult> {

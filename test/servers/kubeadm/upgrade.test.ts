@@ -95,6 +95,34 @@ describe('what an upgrade undoes, compared to the manifests that kubeadm writes 
 			assert.deepEqual([announce(text, pods), await findGone()], [[], []]);
 		});
 
+		it(`announces the variables, resources and probes that kubeadm ${minor} does not write again`, async () => {
+			const hasVariables = apis[0] === 'v1beta4';
+			const variables = hasVariables ? 'scheduler: {extraEnvs: [{name: GOGC, value: "50"}]}\n' : '';
+			const text = `apiVersion: kubeadm.k8s.io/${apis[0]}\nkind: ClusterConfiguration\nkubernetesVersion: v${version}\n${variables}`;
+			const pods = await write(text);
+			const listLost = (): string[] => {
+				const manifests = pods.map(pod => ({ path: `manifests/${pod.metadata.name}`, text: stringify(pod) }));
+				const files = [{ path: 'kubeadm.yaml', text }, ...manifests].map(source => parseFile(source));
+				const { items } = checkUpgrade(
+					{ files, skipped: [], run: undefined },
+					parseUpgradeTarget(minor),
+					defaultSettings,
+				);
+				return items.map(({ message }) => message).filter(message => message.startsWith('The next kubeadm upgrade'));
+			};
+			assert.deepEqual(listLost(), []);
+			const [etcd] = pods.find(pod => pod.metadata.name === 'etcd').spec.containers;
+			etcd.env = [{ name: 'GOMEMLIMIT', value: '2GiB' }];
+			etcd.resources = { requests: { cpu: '1', memory: '100Mi' }, limits: { memory: '4Gi' } };
+			etcd.livenessProbe.failureThreshold = 30;
+			assert.deepEqual(listLost(), [
+				'The next kubeadm upgrade removes the variable GOMEMLIMIT from etcd.',
+				'The next kubeadm upgrade sets resources.requests.cpu of etcd to 100m.',
+				'The next kubeadm upgrade removes resources.limits.memory from etcd.',
+				'The next kubeadm upgrade sets livenessProbe.failureThreshold of etcd to 8.',
+			]);
+		});
+
 		it(`announces nothing for unchanged manifests of kubeadm ${minor}`, async () => {
 			for (const text of variations(version, apis, 3, 8)) {
 				assert.deepEqual(
