@@ -105,6 +105,54 @@ describe('Fixes in the editor', () => {
 		assert.equal(await fixAll(document), false);
 	});
 
+	it('ask before they change the manifest of a node', async () => {
+		const pod = [
+			'apiVersion: v1',
+			'kind: Pod',
+			'metadata: {name: etcd, namespace: kube-system}',
+			'spec:',
+			'  containers:',
+			'    - name: etcd',
+			'      image: registry.k8s.io/etcd:3.6.4-0',
+			'      command:',
+			'        - etcd',
+			'        - --experimental-watch-progress-notify-interval=5s',
+			'',
+		].join('\n');
+		const document = await open('node/etc/kubernetes/manifests/etcd.yaml', pod);
+		const action = await eventually('the quick fix', async () => {
+			const actions = await commands.executeCommand<CodeAction[]>(
+				'vscode.executeCodeActionProvider',
+				document.uri,
+				new Range(9, 14, 9, 14),
+				'quickfix',
+			);
+			return actions.find(({ isPreferred }) => isPreferred);
+		});
+		const { command, edit } = action;
+		assert.ok(command && !edit);
+		const { showWarningMessage } = window;
+		const answers = [undefined, undefined, 'Change File'];
+		const details: string[] = [];
+		Object.assign(window, {
+			showWarningMessage: (_question: string, { detail }: { readonly detail: string }) => {
+				details.push(detail);
+				return Promise.resolve(answers.shift());
+			},
+		});
+		try {
+			assert.equal(await fixAll(document), false);
+			await commands.executeCommand(command.command, ...(command.arguments ?? []));
+			assert.equal(document.getText(), pod);
+			await commands.executeCommand(command.command, ...(command.arguments ?? []));
+			assert.equal(document.getText(), pod.replace('experimental-', ''));
+			assert.equal(details.filter(detail => /quorum/i.test(detail)).length, 3);
+		} finally {
+			Object.assign(window, { showWarningMessage });
+			await document.save();
+		}
+	});
+
 	it('are all offered at the lightbulb if there are several', async () => {
 		const several = `${spaced}\nclusterName: a\nclusterName: b\n`;
 		const document = await open('bulb/a.yaml', several);

@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import type { Range } from '../source.ts';
 
 /** A command of a script, or a line of another language. */
@@ -71,26 +72,39 @@ function expand(text: string, values: ReadonlyMap<string, string>, depth = 0): s
 		: expand(expanded, values, depth + 1);
 }
 
-/** How far the fields of one entry are searched, in each direction. */
-const maxEntryLength = 100_000;
+/** A line with a field of YAML or Terraform. */
+export interface FieldLine extends Range {
+	readonly text: string;
+	readonly column: number;
+	readonly startsItem: boolean;
+}
 
-/** The fields beside the one at `offset`, in YAML or Terraform, with the line that opens them, such as `copy:`. */
-export function listSiblings({ text }: Host, offset: number): (Range & { readonly text: string })[] {
-	const from = Math.max(0, offset - maxEntryLength);
-	const lines = [...text.slice(from, offset + maxEntryLength).matchAll(/^([ \t]*)(- +)?(?=\S)(?=.*[:={}]).*/gm)]
+const fieldLinesOf = memoize(({ text }: Host): FieldLine[] =>
+	[...text.matchAll(/^([ \t]*)(- +)?(.*)/gm)]
+		.filter(([, , , rest = '']) => /[:={}]/.test(rest) && !/^(?:#|\{[{%#]|%\{)/.test(rest))
 		.map(({ 0: all, 1: indent = '', 2: dash = '', index }) => ({
-			start: from + index,
-			end: from + index + all.length,
+			start: index,
+			end: index + all.length,
 			text: all,
 			column: indent.length + dash.length,
 			startsItem: dash !== '',
-		}))
-		.filter(line => !/^\s*(?:#|\{[{%#]|%\{)/.test(line.text));
+		})),
+);
+
+/** How many lines are searched for the fields of one entry, in each direction. */
+const maxEntryLines = 100;
+
+/** The fields beside the one at `offset`, with the line that opens them, such as `copy:`. */
+export function listSiblings(host: Host, offset: number): FieldLine[] {
+	const lines = fieldLinesOf(host);
 	const at = lines.findLastIndex(({ start }) => start <= offset);
 	const column = lines[at]?.column ?? 0;
-	const isBorder = (line: (typeof lines)[number]): boolean =>
-		line.column < column || (line.column === column && line.startsItem);
-	const first = lines.findLastIndex((line, index) => index <= at && isBorder(line));
-	const next = lines.findIndex((line, index) => index > at && isBorder(line));
-	return lines.slice(Math.max(0, first), next < 0 ? undefined : next).filter(line => line.column <= column);
+	const isBorder = (line: FieldLine): boolean => line.column < column || (line.column === column && line.startsItem);
+	const before = lines.slice(Math.max(0, at - maxEntryLines), at + 1);
+	const after = lines.slice(at + 1, at + maxEntryLines);
+	const next = after.findIndex(isBorder);
+	return [
+		...before.slice(Math.max(0, before.findLastIndex(isBorder))),
+		...after.slice(0, next < 0 ? undefined : next),
+	].filter(line => line.column <= column);
 }

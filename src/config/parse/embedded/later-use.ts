@@ -1,3 +1,5 @@
+import { memoize } from '../../../base/memoize.ts';
+import { splitWords } from '../../../base/shell/shell-words.ts';
 import type { Enclosure } from './enclosures.ts';
 import { listSiblings, type Host, type HostCommand } from './host-commands.ts';
 
@@ -17,6 +19,10 @@ const fileField = /^[\s-]*(?:path|dest|destination|filename)\s*[:=]\s*(\S+)/;
 const reader = /\b(?:kubeadm|kubectl|kind|clusterctl)\s/;
 const passingOn = /(?:^|[\s"'])(?:tee|cat|envsubst)(?:\s|$)/;
 
+/** Each text is compared with each command, so a larger file is not followed. */
+const maxCommands = 5000;
+const maxCopies = 10;
+
 /**
  * The gravest doubt that the program gets an embedded text as it is written. Undefined only if the text goes straight to its
  * program, or into a file that nothing else in the host changes.
@@ -26,6 +32,9 @@ export function findLaterUse(host: Host, enclosure: Enclosure): LaterUse | undef
 		return undefined;
 	}
 	const offset = enclosure.start - 1;
+	if (host.commands.length > maxCommands) {
+		return { kind: 'unknown', offset };
+	}
 	const own = host.commands.filter(
 		({ start, end }) =>
 			(start <= offset && offset <= end) ||
@@ -87,21 +96,48 @@ function readEntry(host: Host, offset: number): LaterUse['kind'] | undefined {
 }
 
 function* listUses(host: Host, own: readonly HostCommand[], first: readonly string[]): Generator<LaterUse> {
-	const others = first.length === 0 ? [] : host.commands.filter(each => !own.includes(each));
-	const files = new Set(first);
-	for (const { text } of others.filter(each => copying.test(each.text))) {
-		const names = listNames(text);
-		if (names.some(name => files.has(name))) {
-			files.add(names.at(-1) ?? '');
+	const others = first.length === 0 ? [] : effectsOf(host).filter(({ command }) => !own.includes(command));
+	const files = [...first];
+	for (const { command, copied, named } of others) {
+		if (copied === undefined || files.includes(copied) || !named.some(name => files.includes(name))) {
+			continue;
+		}
+		if (files.push(copied) > maxCopies) {
+			yield { kind: 'unknown', offset: command.start };
+			break;
 		}
 	}
-	for (const command of others) {
-		const kind = judgeCommand(host, command, [...files]);
+	for (const effect of others) {
+		const kind = judgeEffect(effect, files);
 		if (kind) {
-			yield { kind, offset: command.start + Math.max(0, command.text.search(/\S/)) };
+			yield { kind, offset: effect.command.start };
 		}
 	}
 }
+
+/** What a command does with files, by their names. */
+interface Effect {
+	readonly command: HostCommand;
+	/** Those whose text it may use. */
+	readonly named: readonly string[];
+	/** What that means for them. Undefined if it only shows or copies them. */
+	readonly use: LaterUse['kind'] | undefined;
+	/** Those that it changes in place, and how. */
+	readonly changed: readonly { readonly name: string; readonly kind: LaterUse['kind'] }[];
+	/** The name of the copy that it makes. */
+	readonly copied?: string | undefined;
+}
+
+function judgeEffect({ named, use, changed }: Effect, files: readonly string[]): LaterUse['kind'] | undefined {
+	const mayBeOurs = (name: string): boolean => files.some(file => mayBeSame(file, name));
+	const isNamed = (name: string): boolean =>
+		files.includes(name) || (name.length > 1 && name.includes('*') && mayBeOurs(name));
+	const certain =
+		changed.find(({ name }) => files.includes(name))?.kind ?? (use && named.some(isNamed) ? use : undefined);
+	return certain ?? (changed.some(({ name }) => mayBeOurs(name)) ? 'unknown' : undefined);
+}
+
+const effectsOf = memoize((host: Host): Effect[] => host.commands.map(command => readEffect(host, command)));
 
 /** What can come before the name of a program: keywords, `sudo`, or the key of a task. */
 const lead = String.raw`^[\s"'\[{(!-]*(?:\w+: +["']?)?(?:(?:if|then|else|do|sudo|!) +(?:-\w+ +)?)*`;
@@ -112,37 +148,45 @@ const looking = new RegExp(
 const givenToProgram = /(?:--(?:old-)?config|\bapply +-f|\bcreate +-f)[=\s,"']+[^\s,]+/g;
 const wholeLocal = /^\s*(?:content|value)\s*=\s*local\.[\w-]+\s*$/;
 
-function judgeCommand(
-	host: Host,
-	{ text, start }: HostCommand,
-	files: readonly string[],
-): LaterUse['kind'] | undefined {
-	const isOurs = (name: string): boolean => files.includes(name);
-	const mayBeOurs = (name: string): boolean => files.some(file => mayBeSame(file, name));
+function readEffect(host: Host, command: HostCommand): Effect {
+	const { text, start } = command;
 	const field = fileField.exec(text)?.[1];
 	if (field !== undefined) {
-		const kind = mayBeOurs(nameOf(field)) ? readEntry(host, start) : undefined;
-		return kind && !isOurs(nameOf(field)) ? 'unknown' : kind;
+		const kind = readEntry(host, start);
+		return { command, named: [], use: undefined, changed: kind ? [{ name: nameOf(field), kind }] : [] };
 	}
 	const appended = listTargets(text, appending);
-	if (appended.some(isOurs)) {
-		return 'appends';
-	}
 	// A command that writes the file again does not depend on its text.
-	const read = listNames(text.replace(givenToProgram, ' ').replace(writing, ' >'));
-	const locals = text.match(/\blocal\.[\w-]+/g) ?? [];
-	const isNamed = [...read, ...locals].some(name => isOurs(name) || (/\*.|.\*/.test(name) && mayBeOurs(name)));
-	if (isNamed && editor.test(text)) {
-		return 'edits';
-	}
+	const rest = text.replace(givenToProgram, ' ').replace(writing, ' >');
+	const named = [...new Set([...listNames(rest), ...(text.match(/\blocal\.[\w-]+/g) ?? [])])];
 	const isShownOnly =
 		looking.test(text) && !/[|`]|\$\(/.test(text) && listTargets(text, writing).length + appended.length === 0;
-	if (isNamed && !isShownOnly && !copying.test(text) && !wholeLocal.test(text)) {
-		return 'unknown';
+	const isCopied = copying.test(text);
+	const isEditor = editor.test(text);
+	const otherUse = isShownOnly || isCopied || wholeLocal.test(text) ? undefined : 'unknown';
+	return {
+		command,
+		named,
+		use: isEditor ? 'edits' : otherUse,
+		changed: [
+			...appended.map(name => ({ name, kind: 'appends' as const })),
+			...(isEditor ? listEditedInPlace(text) : []).map(name => ({ name, kind: 'edits' as const })),
+		],
+		copied: isCopied ? listNames(text).at(-1) : undefined,
+	};
+}
+
+/** The last word of a command such as `sed -i`, and each path with a variable. */
+function listEditedInPlace(command: string): string[] {
+	if (!/\s(?:-[a-zA-Z]{0,3}i|--in-?place)/.test(command)) {
+		return [];
 	}
-	const isInPlace = editor.test(text) && /\s(?:-[a-zA-Z]{0,3}i|--in-?place)/.test(text);
-	const edited = isInPlace ? (/\b(?:find|xargs)\s/.test(text) ? ['*'] : read.slice(-1)) : [];
-	return [...appended, ...edited].some(mayBeOurs) ? 'unknown' : undefined;
+	if (/\b(?:find|xargs)\s/.test(command)) {
+		return ['*'];
+	}
+	const words = splitWords(command.replace(/\s[\d&]?>\s*\S+/g, '')).map(({ text }) => text);
+	const paths = words.filter((word, index) => index === words.length - 1 || /^(?=.*\$)[\w./$-]+$/.test(word));
+	return paths.map(nameOf).filter(name => name !== '');
 }
 
 function listTargets(command: string, pattern: RegExp): string[] {
@@ -165,10 +209,10 @@ function nameOf(path: string): string {
 
 /** Whether two names can be those of one file, for some values of their variables and patterns. */
 function mayBeSame(a: string, b: string): boolean {
-	const [partsOfA, partsOfB] = [a, b].map(name => name.split(/\$\(.*|\$[\w@]*|[*?`]/)) as [string[], string[]];
-	if (partsOfA.length === 1 && partsOfB.length === 1) {
+	if (!/[$*?`]/.test(a + b)) {
 		return a === b;
 	}
+	const [partsOfA, partsOfB] = [a, b].map(name => name.split(/\$\(.*|\$[\w@]*|[*?`]/)) as [string[], string[]];
 	const [startOfA = '', startOfB = ''] = [partsOfA[0], partsOfB[0]];
 	const [endOfA = '', endOfB = ''] = [partsOfA.at(-1), partsOfB.at(-1)];
 	return (

@@ -67,6 +67,11 @@ describe('A change of the shape of a configuration', () => {
 		});
 	}
 
+	it('is refused in a script that is too large to follow', () => {
+		const text = `${certain['plain.sh']}${'true\n'.repeat(6000)}`;
+		assert.equal(migrateFile({ path: 'a.sh', text }).isRefused, true);
+	});
+
 	it('is never automatic in a script, because another script can edit its result', () => {
 		assert.equal(afterFix({ path: 'a.sh', text: certain['plain.sh'] ?? '' }), certain['plain.sh']);
 		assert.match(afterFix({ path: 'a.yaml', text: config }) ?? '', /v1beta4/);

@@ -85,6 +85,7 @@ export const doubtful: Readonly<Record<string, string>> = {
 	'function.sh': `first() {\n${write('', 'cat <<EOF')}}\n{ first; echo ${line}; } > k.yaml\n`,
 	'parameter.sh': `put() {\n${write('', 'cat > "$1" <<EOF')}}\nput k.yaml\nsed -i ${edit} k.yaml\n`,
 	'loop.sh': `${write()}for f in $(ls); do sed -i ${edit} "$f"; done\n`,
+	'several.sh': `${write()}sed -i ${edit} "$1" other.conf 2>/dev/null\n`,
 	'find.sh': `${write()}find . -name 'k.y*' -exec sed -i ${edit} {} +\n`,
 	'joined.sh': `${write('', 'cat > first <<EOF')}echo ${line} > second\ncat first second > k.yaml\n`,
 	'program.bash': `${write()}python3 adjust.py k.yaml\n`,
