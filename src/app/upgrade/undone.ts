@@ -40,11 +40,12 @@ export function* checkUndone(upgrade: Upgrade): Generator<UpgradeResult> {
 		};
 	}
 	yield* upgrade.diagnosis ? checkCluster(upgrade) : checkFiles(upgrade.files, upgrade);
-	yield* checkContainers(upgrade.diagnosis ? upgrade.clusterFiles : upgrade.files);
+	yield* checkContainers(upgrade);
 }
 
 /** Variables, resources and probes. A change that several nodes have is reported at the first. */
-function* checkContainers(files: readonly ParsedFile[]): Generator<UpgradeResult> {
+function* checkContainers(upgrade: Upgrade): Generator<UpgradeResult> {
+	const files = upgrade.diagnosis ? upgrade.clusterFiles : upgrade.files;
 	const documents = files.flatMap(({ configs }) => configs);
 	const said = new Set<string>();
 	for (const manifest of documents.filter(
@@ -52,8 +53,8 @@ function* checkContainers(files: readonly ParsedFile[]): Generator<UpgradeResult
 	)) {
 		const pods = findNearestClusters(manifest, documents).flatMap(cluster => listPods(cluster, documents));
 		const file = files.find(({ configs }) => configs.includes(manifest));
-		if (pods.length === 0) {
-			yield t('Variables in the manifests: this needs the ClusterConfiguration.');
+		if (pods.length === 0 && upgrade.facts.kubeadmConfig?.config) {
+			yield t('Variables, resources and probes of the manifests: this needs the text of the ClusterConfiguration.');
 		}
 		for (const { site, message, remedy } of findContainerChanges(rootOf(manifest), pods)) {
 			const range = file?.documents.find(({ id }) => id === manifest.id)?.find(site.path, 'key');

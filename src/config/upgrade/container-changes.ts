@@ -25,18 +25,18 @@ const probes: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 	startupProbe: { initialDelaySeconds: '10', periodSeconds: '10', timeoutSeconds: '15' },
 };
 
-/** `pods`: those of the configurations that the node can have. Without them, variables are not compared. */
+/** `pods`: those of the configurations that the node can have. Without one, another installer may have written the manifest. */
 export function findContainerChanges(manifest: Site, pods: readonly StaticPod[]): ContainerChange[] {
-	return readComponents(manifest).flatMap(({ name, container }) =>
-		container && name in requests
-			? [...findVariables(name, container, pods), ...findResources(name, container), ...findProbes(name, container)]
-			: [],
-	);
+	return readComponents(manifest).flatMap(({ name, container }) => {
+		const own = pods.filter(pod => pod.name === name);
+		return container && own.length > 0
+			? [...findVariables(name, container, own), ...findResources(name, container), ...findProbes(name, container)]
+			: [];
+	});
 }
 
-function findVariables(component: string, container: Site, pods: readonly StaticPod[]): ContainerChange[] {
-	const own = pods.filter(({ name }) => name === component);
-	if (own.length === 0 || own.some(({ isOpen }) => isOpen)) {
+function findVariables(component: string, container: Site, own: readonly StaticPod[]): ContainerChange[] {
+	if (own.some(({ isOpen }) => isOpen)) {
 		return [];
 	}
 	const kept = own.flatMap(({ environment }) => environment.map(({ name }) => name));
