@@ -143,7 +143,7 @@ describe('lint --fix', () => {
 		]) {
 			assert.ok(!isMigrated(...versions), versions.join());
 		}
-		assert.match(migrateFile({ path: 'a.yaml', text: joining }).text, /v1beta4/);
+		assert.equal(migrateFile({ path: 'a.yaml', text: joining }).text, joining);
 	});
 
 	it('corrects a flag only for a known release', () => {
