@@ -1,4 +1,4 @@
-import { isFailureWord, isOrdinaryWord } from './ordinary-words.ts';
+import { isFailureWord, isOrdinaryWord, startsReason } from './ordinary-words.ts';
 
 export type Span = readonly [start: number, end: number];
 
@@ -60,12 +60,16 @@ export function withFurtherWords(text: string, span: Span): Span {
 	if (isQuoted(text, span)) {
 		return span;
 	}
+	const isAfterColon = text.startsWith(': ', span[0] - 2);
 	let end = span[1];
 	for (let count = 0; count < maxWords && !/[:.)\]}]/.test(text.charAt(end - 1)); count++) {
 		nextWord.lastIndex = end;
 		const [, next] = nextWord.exec(text) ?? [];
 		const bare = next?.replace(/[:.)\]}]$/, '') ?? '';
-		const isName = next?.endsWith(':') === true && /^(?:user|host|port|db|database|err|name|url)/i.test(next);
+		const isName =
+			next?.endsWith(':') === true &&
+			(/^(?:user|host|port|db|database|err|name|url)/i.test(next) ||
+				(isAfterColon && !startsReason(text, nextWord.lastIndex + 1)));
 		if (next === undefined || isName || isFailureWord(bare) || (count === 0 && isOrdinaryWord(bare))) {
 			break;
 		}

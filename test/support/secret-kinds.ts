@@ -88,6 +88,7 @@ export const secretKinds: Readonly<Record<string, readonly SecretForm[]>> = {
 		['cannot connect: password=§', phrase],
 		['host=db password=§ sslmode=require', phrase],
 		['Server=db;Pwd=§;Database=orders', phrase],
+		['read password: § node-name: s1'],
 		['passphrase: §', 'correct zq9 battery zq9'],
 		['login with password=§ failed: connection refused', phrase],
 		['open password=§: connection refused', phrase],
