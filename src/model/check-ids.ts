@@ -321,6 +321,7 @@ export type CheckId =
 	| 'host/component-down'
 	| 'host/connections-used-up'
 	| 'host/data-new'
+	| 'host/data-not-mounted'
 	| 'host/disk-full'
 	| 'host/disk-stalls'
 	| 'host/endpoint-unreachable'

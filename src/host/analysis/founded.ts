@@ -21,12 +21,50 @@ export function isOlderThanCluster(state: HostState): boolean {
 	return joinedAt !== undefined && foundedAt !== undefined && joinedAt + marginMs < foundedAt;
 }
 
+/** After this time, a cluster with new data is one that its owner has kept. Quorum default. */
+const recentMs = 86_400_000;
+
+/** When etcd started without the data that this node had before, by its log, or else by the age of its folder, which a restore also renews. */
+export function findEmptyStart(state: HostState): number | undefined {
+	if (isOlderThanCluster(state)) {
+		return foundingTimeOf(state);
+	}
+	const [joinedAt = Infinity, createdAt = 0] = [joinTimeOf(state), state.etcdData?.createdAt];
+	return joinedAt + marginMs < createdAt && state.now - createdAt < recentMs ? createdAt : undefined;
+}
+
+/** Whether the cluster agrees with `findEmptyStart`. Without the log, only the age of its objects rules out a restore. */
+export function confirmsEmptyStart(state: HostState, facts: Partial<Facts>): boolean {
+	if (isOlderThanCluster(state)) {
+		return canBeEmpty(state, facts);
+	}
+	const createdAt = state.etcdData?.createdAt ?? Infinity;
+	const times = facts.namespaces?.objects.map(({ metadata }) => Date.parse(metadata.creationTimestamp ?? '')) ?? [];
+	return hasOneMember(facts) && times.length > 0 && times.every(time => time >= createdAt);
+}
+
 /** An etcd that started empty has no other members, and no objects from before its start. */
 export function canBeEmpty(state: HostState, facts: Partial<Facts>): boolean {
 	const startedAt = componentIn(state, 'etcd')?.process?.startedAt ?? 0;
 	const objects = [...(facts.namespaces?.objects ?? []), ...(facts.nodes?.objects ?? [])];
 	const hasOlder = objects.some(({ metadata }) => Date.parse(metadata.creationTimestamp ?? '') + marginMs < startedAt);
 	return hasOneMember(facts) && !hasOlder;
+}
+
+/** Whether etcd has created its data since the host booted, or by its log in this run. */
+export function isDataNew(state: HostState): boolean {
+	const { etcdData, bootedAt = Infinity } = state;
+	return (etcdData?.createdAt ?? 0) > bootedAt || foundingTimeOf(state) !== undefined;
+}
+
+/** Whether it lists no other member in its database, or else in its flags. */
+export function isAlone({ flags }: HostComponent, { etcdData, rancher }: HostState): boolean {
+	const members = etcdData?.members ?? rancher?.members;
+	return members ? members.length === 1 : startsAlone(flags);
+}
+
+function startsAlone(flags: HostComponent['flags']): boolean {
+	return flags['initial-cluster-state'] !== 'existing' && !flags['initial-cluster']?.includes(',');
 }
 
 function hasOlderDataBeside(founder: Machine, machines: readonly Machine[]): boolean {
@@ -44,8 +82,7 @@ function foundingTimeOf(state: HostState): number | undefined {
 
 /** After a restore, and with any other data, etcd logs "restarting local member". */
 function hasFounded({ log, flags }: HostComponent): boolean {
-	const isAlone = flags['initial-cluster-state'] !== 'existing' && !flags['initial-cluster']?.includes(',');
-	return isAlone && log?.lines.some(line => line.includes('"msg":"starting local member"')) === true;
+	return startsAlone(flags) && log?.lines.some(line => line.includes('"msg":"starting local member"')) === true;
 }
 
 /**

@@ -41,7 +41,8 @@ function findErrorBeforeRelease(lines: readonly string[], component: string): st
 
 /** What the log of a component says about its present state. A run from before the last change or start does not count. */
 export function explainLastRun(component: HostComponent, state: HostState): LogExplanation {
-	const { log, process, supervisor } = component;
+	const { process, supervisor } = component;
+	const log = component.log && process ? withoutRenewed(component.log, state) : component.log;
 	const explain = (lines: readonly string[]): LogExplanation => explainRun(lines, component.component);
 	if (!log) {
 		return nothing;
@@ -61,6 +62,14 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 	const mayRepeat = isRepeated && state.now - process.startedAt < 60_000 && !waitsOnlyForEtcd(component);
 	const previous = mayRepeat ? explain(log.previous) : nothing;
 	return previous.ending === 'error' ? previous : latest;
+}
+
+/** A program that runs logs an expired certificate again and again. If it has not done so since a renewal, that has cured it. */
+function withoutRenewed(log: HostLog, { certificates, now }: HostState): HostLog {
+	const expired = log.lines.filter(line => line.includes('certificate has expired'));
+	const lastError = readTimes(log, expired).at(-1) ?? NaN;
+	const isRenewed = certificates.some(({ modifiedAt = 0 }) => lastError < modifiedAt && modifiedAt < now - presentMs);
+	return isRenewed ? { ...log, lines: log.lines.filter(line => !expired.includes(line)) } : log;
 }
 
 /** The API server has completed its start, and passes all its checks but those of etcd. */

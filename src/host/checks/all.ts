@@ -7,6 +7,7 @@ export { default as clockWrong } from './clock-wrong.ts';
 export { default as componentDown } from './component-down.ts';
 export { default as connectionsUsedUp } from './connections-used-up.ts';
 export { default as dataNew } from './data-new.ts';
+export { default as dataNotMounted } from './data-not-mounted.ts';
 export { default as diskFull } from './disk-full.ts';
 export { default as diskStalls } from './disk-stalls.ts';
 export { default as endpointUnreachable } from './endpoint-unreachable.ts';

@@ -4,7 +4,7 @@ import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { componentIn, placeOfData } from '../analysis/machine.ts';
 import { byHand, findFormerData } from '../analysis/steps.ts';
-import { canBeEmpty, isOlderThanCluster } from '../analysis/founded.ts';
+import { confirmsEmptyStart, findEmptyStart } from '../analysis/founded.ts';
 
 /** With an empty data directory, the etcd of the first node forms a new cluster. It is healthy, and has none of the objects. */
 export default hostCheck({
@@ -16,16 +16,17 @@ export default hostCheck({
 	reads: ['logs', 'certificates'],
 	cluster: {
 		uses: ['statuses', 'memberLists', 'namespaces', 'nodes'],
-		allows: ({ state }, facts) => canBeEmpty(state, facts),
+		allows: ({ state }, facts) => confirmsEmptyStart(state, facts),
 	},
 	*faults(machine, _params, all) {
 		const { name, state } = machine;
 		const etcd = componentIn(state, 'etcd');
 		// If etcd was read on further hosts, the comparison of their clusters says more.
 		const isCompared = all.some(other => other !== machine && componentIn(other.state, 'etcd'));
-		if (etcd?.process && !isCompared && isOlderThanCluster(state)) {
+		const startedAt = findEmptyStart(state);
+		if (etcd?.process && !isCompared && startedAt !== undefined) {
 			const path = state.etcdData?.path;
-			const ago = formatRoughly(state.now - etcd.process.startedAt);
+			const ago = formatRoughly(state.now - startedAt);
 			yield {
 				message: t('etcd on {0} formed a new cluster {1} ago, but the node is older.', name, ago),
 				because:
