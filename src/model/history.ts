@@ -1,8 +1,9 @@
 /**
  * How a process has run up to the end of the observation. `starting`: it has just started, and does not work yet.
  * `back`: it was down a moment ago, and works again. `down`: it has ended, or does not work long after its start.
+ * `restarted`: it works after several recent ends, none of which is known to be a failure.
  */
-export type HistoryState = 'steady' | 'starting' | 'crash-loop' | 'down' | 'back' | 'unknown';
+export type HistoryState = 'steady' | 'starting' | 'crash-loop' | 'restarted' | 'down' | 'back' | 'unknown';
 
 /** What is known of the lives of an etcd member or a component. Times are milliseconds since 1970. */
 export interface Lives {
@@ -10,6 +11,8 @@ export interface Lives {
 	readonly now: 'working' | 'running' | 'ended' | 'unknown';
 	/** How often it has ended, at least: a restart count, or the disconnects that its peers counted. */
 	readonly ends: number;
+	/** Only a peer has counted them, to which a planned restart looks like a crash. */
+	readonly mayBePlanned?: boolean | undefined;
 	/** When that count began. */
 	readonly countedSince?: number | undefined;
 	/** Those of `ends` that happened during the observation. */
@@ -54,7 +57,7 @@ export function classifyHistory(lives: Lives, at: number): History {
 function decideState(lives: Lives, at: number): HistoryState {
 	const { now, ends, lastStart, wasDown } = lives;
 	if (isLooping(lives, at)) {
-		return 'crash-loop';
+		return lives.mayBePlanned && now === 'working' && !wasDown ? 'restarted' : 'crash-loop';
 	}
 	const isNew = lastStart !== undefined && at - lastStart < settledMs;
 	switch (now) {

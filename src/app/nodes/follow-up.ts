@@ -66,7 +66,7 @@ function listTroubled(facts: Pick<Facts, 'statuses' | 'memberLists'> & Partial<F
 	const histories = readHistories(facts);
 	const hasState = (member: From, state: HistoryState) =>
 		histories.some(each => each.state === state && each.member.endpoint === member.endpoint);
-	const crashing = facts.statuses.filter(reply => hasState(reply, 'crash-loop'));
+	const crashing = facts.statuses.filter(reply => hasState(reply, 'crash-loop') || hasState(reply, 'restarted'));
 	return [...notReady.filter(reply => !hasState(reply, 'back')), ...crashing, ...unqueriedDown(facts)].map(
 		({ endpoint }) => endpoint,
 	);

@@ -124,7 +124,10 @@ function injectedCrashes(facts: Lists): Common[] {
 			},
 		);
 		return {
-			because: t('the container {0}, which admission adds to each of them, keeps crashing', name),
+			because:
+				first.status.ended?.exitCode === 0
+					? t('the container {0}, which admission adds to each of them, keeps exiting', name)
+					: t('the container {0}, which admission adds to each of them, keeps crashing', name),
 			evidence: [t('Pod {0}: {1}', first.pod.metadata.name, endWords(first.status.ended))],
 			action: [readLog, findInjector],
 			broken: pods,

@@ -8,7 +8,7 @@ import { podLabelsOf } from './dependency-graph.ts';
 import { endWords, isLost } from './endings.ts';
 import { keyOf, lookUp, type Lists } from './lookup.ts';
 import { isReady } from './nodes.ts';
-import { containerStatusesOf, isRunning, nodeNameOf, phaseOf } from './pods.ts';
+import { containerStatusesOf, isRunning, nodeNameOf, phaseOf, type Termination } from './pods.ts';
 import { isFinished } from './recovery.ts';
 import { refusalsOf } from './workloads/refusals.ts';
 import { inNamespace, podsSelected, selects } from './selectors.ts';
@@ -78,9 +78,8 @@ export function podFailureOf(lists: Lists & Partial<Pick<Facts, 'podLogs'>>, pod
 	}
 	if (crashed) {
 		const said = lastWordsOf(lists.podLogs ?? [], pod, crashed.name);
-		const crashes = said === undefined ? t('keeps crashing') : t('keeps crashing with "{0}"', said);
 		return {
-			words: crashed.ended?.reason === 'OOMKilled' ? t('runs out of memory') : crashes,
+			words: describeEnd(crashed.ended, said),
 			detail: endWords(crashed.ended),
 			log: { container: crashed.name, isPrevious: true },
 		};
@@ -94,6 +93,16 @@ export function podFailureOf(lists: Lists & Partial<Pick<Facts, 'podLogs'>>, pod
 	return node && !isReady(node) && !unready
 		? { words: t('is on the node {0}, which is not ready', name) }
 		: { words: t('is not ready'), log: unready && { container: unready.name, isPrevious: false } };
+}
+
+function describeEnd(ended: Termination | undefined, said: string | undefined): string {
+	if (ended?.reason === 'OOMKilled') {
+		return t('runs out of memory');
+	}
+	if (ended?.exitCode === 0) {
+		return said === undefined ? t('has exited with code 0') : t('has exited with code 0 after "{0}"', said);
+	}
+	return said === undefined ? t('keeps crashing') : t('keeps crashing with "{0}"', said);
 }
 
 /** The last error of a container, if its log was read. */

@@ -76,7 +76,7 @@ describe('intermittent faults @release', function () {
 describe('history of members @release', function () {
 	this.timeout(120_000);
 
-	it('names a crash loop of a member that runs now, and no longer after it has ended', () =>
+	it('counts the restarts of a member that runs through the window, and no longer after they have ended', () =>
 		withHarms({ isPlain: true }, [], async (args, cluster) => {
 			await acknowledgeKeys(cluster);
 			const member = cluster.member(2);
@@ -86,10 +86,9 @@ describe('history of members @release', function () {
 				await member.ready();
 				await settle(1000);
 			}
-			const { report, causes, code, stdout } = await look(args, cluster);
-			assert.deepEqual([causes, code], [['etcd/crash-loop'], 1], stdout);
-			assert.match(stdout.replace(/\s+/g, ' '), /m2 \S+ has dropped out 6 times; it last started [\d.]+ s ago/);
-			assert.match(report.causes[0]?.steps[0]?.text ?? '', /Find out why m2/);
+			const { causes, code, stdout } = await look(args, cluster);
+			assert.ok(!causes.includes('etcd/crash-loop') && code === 0, stdout);
+			assert.match(stdout.replace(/\s+/g, ' '), /m2 \S+ has restarted 6 times; it last started [\d.]+ s ago/);
 			await settle(21_000);
 			const later = await diagnose([...args, '--window', '0']);
 			assert.deepEqual([later.report.causes, later.code], [[], 0], later.stdout);

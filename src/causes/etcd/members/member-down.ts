@@ -1,5 +1,5 @@
 import type { Candidate } from '../../../engine/candidate.ts';
-import { listEtcdAt, type Component } from '../../../engine/component.ts';
+import { listEtcdAt, listLinksOf, type Component } from '../../../engine/component.ts';
 import { installationOf } from '../../../procedures/find-installation.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { findHistory, type HistoryFacts } from '../../../etcd/analysis/history/member-history.ts';
@@ -108,7 +108,7 @@ export default cause({
 			breaks: down.flatMap(each => listEtcdAt(listAddresses(each, facts))),
 			// The cause on its host follows from this one if a member only hangs.
 			...(hanging.length === 0 && { followsFrom: other => explainsAll(other, down, isLost) }),
-			misses: listStoppedOnHosts(down, facts),
+			misses: hanging.length === down.length && !isLost ? listAwaitedLinks(down) : listStoppedOnHosts(down, facts),
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -127,6 +127,12 @@ function explainsAll(
 		? !isFallback
 		: !isLost && proposed.leadsTo?.includes('etcd/member-down') === true;
 	return hasReason && down.every(each => findingsOfMember(findings, each).length > 0);
+}
+
+/** A member that cannot connect to its peers serves no client after its start. A restart does not cure that. */
+function listAwaitedLinks(hanging: readonly FailedReply[]): Component[] {
+	const links = listLinksOf(hanging.map(({ memberId = '' }) => ({ id: memberId })));
+	return links.map(link => ({ ...link, needsReason: true }));
 }
 
 /** The etcd of each member on its host. Empty unless all have stopped, and all their hosts were read. */

@@ -54,7 +54,7 @@ export default manualCause({
 
 /** Whether the members that have just restarted account for the changes in the window: each can have been the leader. */
 function followRestarts(facts: HistoryFacts): boolean {
-	const restarted = readHistories(facts).filter(({ state }) => state === 'back' || state === 'crash-loop');
+	const restarted = readHistories(facts).filter(({ state }) => ['back', 'restarted', 'crash-loop'].includes(state));
 	const restarts = restarted.reduce((sum, { ends }) => sum + ends, 0);
 	const watches = answersOf(facts.metrics ?? []).flatMap(reply => watchOf(reply) ?? []);
 	return restarts > 0 && watches.every(watch => increaseOf(watch, 'etcd_server_leader_changes_seen_total') <= restarts);

@@ -7,7 +7,7 @@ import { historyFacts, readHistories } from '../../analysis/history/member-histo
 
 /**
  * A member that ends again and again can respond at any one moment, but requests fail at each end, and the cluster cannot
- * rely on its vote. The ends are those that Quorum saw, or the lost connections that a peer counted before a recent start.
+ * rely on its vote. Quorum must have seen it down: the ends that only a peer has counted can be planned restarts.
  */
 export default check({
 	id: 'etcd/member-crash-loop',

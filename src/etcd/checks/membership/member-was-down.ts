@@ -1,3 +1,4 @@
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { t } from '../../../base/localize.ts';
 import { check } from '../../../engine/check.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
@@ -15,7 +16,19 @@ export default check({
 	uses: historyFacts,
 	*run(facts) {
 		const histories = readHistories(facts);
-		for (const { member, state, wasDown, outages, endsSeen = 0 } of histories) {
+		for (const { member, state, wasDown, outages, ends, endsSeen = 0, at, lastStart = at } of histories) {
+			if (state === 'restarted') {
+				yield {
+					message: t(
+						'{0} has restarted {1} times; it last started {2} ago.',
+						labelOf(member),
+						ends,
+						formatRoughly(at - lastStart),
+					),
+					severity: 'warning',
+					subject: subjectOf(member),
+				};
+			}
 			if (state !== 'back' || !wasDown) {
 				continue;
 			}

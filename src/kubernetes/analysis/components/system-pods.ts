@@ -53,7 +53,13 @@ export function chooseSystemLogs(pods: Listing): SystemPod[] {
 	const troubled = new Set(failing.map(nodeNameOf));
 	const rank = ({ pod }: SystemPod): number => (troubled.has(nodeNameOf(pod)) ? 0 : 1);
 	const all = listSystemPods(pods).toSorted((a, b) => rank(a) - rank(b));
-	return [...Map.groupBy(all, ({ program }) => program).values()]
-		.flatMap(alike => alike.slice(0, maxInstances))
-		.slice(0, maxLogs);
+	const chosen = [...Map.groupBy(all, ({ program }) => program).values()].flatMap(alike =>
+		alike.slice(0, maxInstances),
+	);
+	// Only a request for a log shows whether a kubelet serves any.
+	const covered = new Set(chosen.map(({ pod }) => nodeNameOf(pod)));
+	const ofOtherNodes = [...Map.groupBy(all, ({ pod }) => nodeNameOf(pod))].flatMap(([node, onNode]) =>
+		covered.has(node) ? [] : onNode.slice(0, 1),
+	);
+	return [...chosen, ...ofOtherNodes].slice(0, maxLogs);
 }

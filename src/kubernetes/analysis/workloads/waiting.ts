@@ -3,12 +3,13 @@ import { withoutSecretsIn } from '../../../base/secrets.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { fieldOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
 import { endWords, isLost } from '../endings.ts';
-import { isRunning, phaseOf, type ContainerStatus } from '../pods.ts';
+import { isRunning, phaseOf, type ContainerStatus, type Termination } from '../pods.ts';
 import { readContainerHistory } from './container-history.ts';
 
 /** What is wrong, by the reason that the kubelet reports. */
-const hints: Readonly<Record<string, () => string>> = {
-	CrashLoopBackOff: () => t('it keeps crashing'),
+const hints: Readonly<Record<string, (ended: Termination | undefined) => string>> = {
+	// The kubelet also gives this reason to a container that ends without an error.
+	CrashLoopBackOff: ended => (ended?.exitCode === 0 ? t('it keeps exiting') : t('it keeps crashing')),
 	ImagePullBackOff: () => t('its image cannot be pulled'),
 	ErrImagePull: () => t('its image cannot be pulled'),
 	ErrImageNeverPull: () => t('its image is not on the node, and imagePullPolicy is Never'),
@@ -31,7 +32,7 @@ export function waitingDetail({ name, waiting, ended }: ContainerStatus): string
 		return undefined;
 	}
 	const how = waiting.reason === 'CrashLoopBackOff' ? endWords(ended) : wholeMessage(withoutSecretsIn(waiting.message));
-	return t('container {0} is waiting because {1} ({2}): {3}', name, hint(), waiting.reason, how);
+	return t('container {0} is waiting because {1} ({2}): {3}', name, hint(ended), waiting.reason, how);
 }
 
 /**

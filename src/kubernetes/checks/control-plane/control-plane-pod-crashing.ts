@@ -36,7 +36,11 @@ export default check({
 			for (const { name, waiting, ended, restarts: count } of readStatusesAmong(pod, pods.objects)) {
 				const anchor = flagAnchor(componentOf(pod) ?? name);
 				if (waiting?.reason === 'CrashLoopBackOff') {
-					yield problemWith(pod, t('{0} keeps crashing: {1}.', called(pod), endWords(ended)), {
+					const message =
+						ended?.exitCode === 0
+							? t('{0} keeps exiting: {1}.', called(pod), endWords(ended))
+							: t('{0} keeps crashing: {1}.', called(pod), endWords(ended));
+					yield problemWith(pod, message, {
 						data: { container: name },
 						anchor,
 					});

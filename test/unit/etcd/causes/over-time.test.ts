@@ -24,9 +24,18 @@ const back = {
 
 describe('A member over time', () => {
 	it('is in a crash loop although it responds', () => {
-		const { line, isUrgent, exitCode, causes } = judge({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) });
-		assert.deepEqual([line, isUrgent, exitCode], ['The cluster works, but m2 crashes repeatedly.', true, 1]);
+		const { line, isUrgent, exitCode, causes } = judge({ ...back, metrics: startedAt([-60, -60, 4], [0, 0, 6]) });
+		assert.deepEqual(
+			[line, isUrgent, exitCode],
+			['The cluster works, but one more failure loses quorum because m2 crashes repeatedly.', true, 1],
+		);
 		assert.match(causes[0]?.action ?? '', /Find out why m2 stopped/);
+	});
+
+	it('has only restarted if it ran through the whole window', () => {
+		const { line, isUrgent, exitCode } = judge({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) });
+		assert.match(line, /^The cluster works: 3 of 3 .* Warning: m2 has restarted 6 times/);
+		assert.deepEqual([isUrgent, exitCode], [false, 0]);
 	});
 
 	it('gets no cause from the state of its ports while it crashes', () => {

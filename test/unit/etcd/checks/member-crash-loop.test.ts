@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import check from '../../../../src/etcd/checks/membership/member-crash-loop.ts';
+import wasDown from '../../../../src/etcd/checks/membership/member-was-down.ts';
 import {
 	answering,
 	each,
@@ -14,20 +15,21 @@ import { endedLast, endpointFacts, seen, startedAt } from '../../../support/hist
 
 const day = 86_400;
 
-describe('etcd/member-crash-loop', () => {
-	it('reads the lost connections that the peers counted before a recent start', () => {
-		const { message } = onlyFinding(check, endpointFacts({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) }));
-		assert.match(message, /^m2 \S+ has dropped out 6 times; it last started 14 s ago\.$/);
+describe('Restarts that only the peers have counted', () => {
+	it('reads the lost connections that the peers counted before a recent start, which prove no crash', () => {
+		const facts = endpointFacts({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) });
+		assert.match(onlyFinding(wasDown, facts).message, /^m2 \S+ has restarted 6 times; it last started 14 s ago\.$/);
+		isQuiet(check, facts);
 	});
 
 	it('is quiet for an old loop, a rolling restart and a few restarts in a month', () => {
-		isQuiet(check, endpointFacts({ metrics: startedAt([-day, -day, -3600], [0, 0, 60]) }));
-		isQuiet(check, endpointFacts({ metrics: startedAt([-12, -8, -4], [1, 1, 1]) }));
-		isQuiet(check, endpointFacts({ metrics: startedAt([-30 * day, -30 * day, -4], [0, 0, 3]) }));
+		isQuiet(wasDown, endpointFacts({ metrics: startedAt([-day, -day, -3600], [0, 0, 60]) }));
+		isQuiet(wasDown, endpointFacts({ metrics: startedAt([-12, -8, -4], [1, 1, 1]) }));
+		isQuiet(wasDown, endpointFacts({ metrics: startedAt([-30 * day, -30 * day, -4], [0, 0, 3]) }));
 	});
 
 	it('does not count what the peers also lost to members that kept running', () => {
-		isQuiet(check, endpointFacts({ metrics: startedAt([-600, -600, -4], [8, 8, 9]) }));
+		isQuiet(wasDown, endpointFacts({ metrics: startedAt([-600, -600, -4], [8, 8, 9]) }));
 	});
 
 	it('does not count connections that a member still loses while it runs', () => {
@@ -36,19 +38,21 @@ describe('etcd/member-crash-loop', () => {
 			...reply,
 			answer: { ...reply.answer, second: later[index].answer.second },
 		}));
-		isQuiet(check, endpointFacts({ metrics }));
+		isQuiet(wasDown, endpointFacts({ metrics }));
 	});
 
 	it('leaves earlier ends to the restart counts of pods', () => {
-		isQuiet(check, factsOf({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) }));
+		isQuiet(wasDown, factsOf({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) }));
 	});
 
 	it('takes the clock of the host into account', () => {
 		const clocks = each(() => ({ offsetMs: 3_600_000, uncertaintyMs: 500 }));
-		isQuiet(check, endpointFacts({ clocks, metrics: startedAt([0, 0, 3000], [0, 0, 6]) }));
-		onlyFinding(check, endpointFacts({ clocks, metrics: startedAt([3540, 3540, 3596], [0, 0, 6]) }));
+		isQuiet(wasDown, endpointFacts({ clocks, metrics: startedAt([0, 0, 3000], [0, 0, 6]) }));
+		onlyFinding(wasDown, endpointFacts({ clocks, metrics: startedAt([3540, 3540, 3596], [0, 0, 6]) }));
 	});
+});
 
+describe('etcd/member-crash-loop', () => {
 	it('sees a member that opens its port and never responds', () => {
 		const presence = seen({
 			2: [
