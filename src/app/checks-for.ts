@@ -75,7 +75,7 @@ export function* chooseRules(
 	writer: CommandWriter,
 	only: readonly string[],
 ): Generator<void, Rules> {
-	const { facts, gaps } = collected;
+	const { facts } = collected;
 	const { hosts, etcdAccess } = facts;
 	yield* readingEvents(facts.kubeEvents?.objects ?? []);
 	yield* readingPods(facts.pods?.objects ?? []);
@@ -83,7 +83,7 @@ export function* chooseRules(
 	const checks = chooseChecks(only, checksFor(collected));
 	const [ofApiServer, alreadyDown] = [kubernetesStateOf(facts), findAlreadyDown(facts)];
 	const kubernetes = ofApiServer && { ...ofApiServer, ...(alreadyDown.length > 0 && { alreadyDown }) };
-	const hostSummary = hosts && summarizeHosts(hosts, stateOf(facts), kubernetes, gaps.apiServerHealth);
+	const hostSummary = hosts && summarizeHosts(hosts, stateOf(facts), kubernetes);
 	return {
 		checks: set ? checks.map(check => checkInSet(check, facts, writer)) : checks,
 		causes: set

@@ -23,6 +23,7 @@ import { memberSource } from './leads/sources/members.ts';
 import type { FilesOfHosts } from './nodes/files-of-hosts.ts';
 import { chooseEtcdRules, hasKubernetes, type ChooseRules } from './rules.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
+import { isDataUncompared, listUnreadSources } from './unread-sources.ts';
 
 /** The source of the facts, with its remarks about the run. */
 export interface Judged extends Pick<Connection, 'name' | 'skipVerify'> {
@@ -119,6 +120,8 @@ export function* judging(
 		...(ownFiles ? [ownFiles.errors({ now: takenAt, ...quota.facts }, settings)] : []),
 		...(only.length === 0 && hostFiles ? hostFiles.errors(settings, takenAt) : []),
 	]);
+	const isSaved = source.isSaved || facts.savedObjects;
+	const unreadSources = isSaved ? [] : listUnreadSources(collected, { state, kubernetes: rules.kubernetes });
 	const report = yield* diagnosing(checks, { ...collected, facts: { ...facts, fileErrors, caFile } }, settings, {
 		...rules,
 		name: source.name,
@@ -127,11 +130,13 @@ export function* judging(
 		writer,
 		findCopy: steps => {
 			const copy = findBetterCopy(steps, facts, emptyFounders);
-			return copy === 'known' && (source.isSaved || facts.savedObjects) ? 'unseen' : copy;
+			return copy === 'known' && isSaved ? 'unseen' : copy;
 		},
 		votes: votesOf(facts),
 		leadFinder: createLeadFinder(facts, leadSources),
 		...(state && { state }),
+		...(unreadSources.length > 0 && { unreadSources }),
+		...(!isSaved && isDataUncompared(facts, checks, settings) && { isDataUncompared: true }),
 		...(planOptions && { planOptions }),
 	});
 	const judgedWith = { only, ownFiles, quotaBytes, ...(access && { access }) };

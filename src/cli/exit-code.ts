@@ -31,6 +31,9 @@ function describeGap({ gap, exitCode }: RunVerdict, isLive: boolean): string | u
 	if (gap === 'files-unread' && exitCode !== 1) {
 		return t('Some files were not read.');
 	}
+	if (gap === 'source-unread' && exitCode !== 1) {
+		return t('A part of the cluster could not be read.');
+	}
 	return gap === 'mostly-unknown' && exitCode !== 1 && isLive ? t('Most checks could not run.') : undefined;
 }
 

@@ -35,7 +35,16 @@ import { createActionWriter, type CopyFinder } from './write-action.ts';
 export * from './report.ts';
 
 /** The parts of a report that describe the run and the cluster. */
-type Described = 'takenAt' | 'state' | 'kubernetes' | 'hostSummary' | 'changes' | 'votes' | 'planOptions';
+type Described =
+	| 'takenAt'
+	| 'state'
+	| 'kubernetes'
+	| 'hostSummary'
+	| 'unreadSources'
+	| 'isDataUncompared'
+	| 'changes'
+	| 'votes'
+	| 'planOptions';
 
 export interface About extends Pick<Report, Described> {
 	readonly name: string;

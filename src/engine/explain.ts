@@ -1,6 +1,7 @@
 import { impacts, type ClusterState, type FoundCause, type KubernetesState } from '../model/cause.ts';
 import { findingKey, severities, type Finding, type Severity } from '../model/finding.ts';
 import { layerHeight } from '../model/layer.ts';
+import type { UnreadSource } from './report-shape.ts';
 import { byWeight, findingsOf, hasUnreadFiles, type Report } from './report.ts';
 import { t } from '../base/localize.ts';
 import type { ActionStep } from '../model/action.ts';
@@ -23,6 +24,8 @@ export interface Explained {
 	readonly crashed?: Report['crashed'];
 	readonly isPartial?: true;
 	readonly hostSummary?: string | undefined;
+	readonly unreadSources?: readonly UnreadSource[];
+	readonly isDataUncompared?: true;
 	readonly saved?: Report['saved'];
 	readonly openError?: string;
 	readonly anomalies?: Report['anomalies'];
@@ -65,6 +68,8 @@ export function explain(report: Report): Explained {
 		crashed: report.crashed,
 		...(hasUnreadFiles(report) && { isPartial: true }),
 		hostSummary: report.hostSummary,
+		...(report.unreadSources && { unreadSources: report.unreadSources }),
+		...(report.isDataUncompared && { isDataUncompared: true }),
 		...(report.openError !== undefined && { openError: report.openError }),
 		...(report.anomalies && { anomalies: report.anomalies }),
 		...(report.saved && { saved: report.saved }),

@@ -3,7 +3,10 @@ import { isAboutApplication, isOfApplications } from './applications.ts';
 import { mainCauseOf, type Explained, type ExplainedCause, type ProblemGroup } from './explain.ts';
 import { canWait } from './urgency.ts';
 
-/** Whether the cluster works. `api-server-works`: nothing is known of etcd. `not-queried`: files and logs. */
+/**
+ * Whether the cluster works. `api-server-works`: nothing is known of etcd. `partly-read`: what responded works, but a whole source
+ * could not be read. `not-queried`: files and logs.
+ */
 export type ClusterStatus =
 	| 'reads-fail'
 	| 'writes-fail'
@@ -11,6 +14,7 @@ export type ClusterStatus =
 	| 'api-server-not-ready'
 	| 'works'
 	| 'api-server-works'
+	| 'partly-read'
 	| 'unknown'
 	| 'not-queried';
 
@@ -64,7 +68,8 @@ export function decideFirstLine(explained: FirstLineInput): FirstLine {
 	};
 }
 
-function decideStatus({ state, kubernetes }: FirstLineInput, cause: ExplainedCause | undefined): ClusterStatus {
+function decideStatus(explained: FirstLineInput, cause: ExplainedCause | undefined): ClusterStatus {
+	const { state, kubernetes, unreadSources } = explained;
 	if (cause?.cause === 'kubernetes/api-server-silent') {
 		return 'api-server-silent';
 	}
@@ -76,6 +81,9 @@ function decideStatus({ state, kubernetes }: FirstLineInput, cause: ExplainedCau
 	}
 	if (kubernetes?.isReady === false) {
 		return 'api-server-not-ready';
+	}
+	if (unreadSources && (state?.reads === 'work' || kubernetes)) {
+		return 'partly-read';
 	}
 	if (state?.reads === 'work') {
 		return 'works';

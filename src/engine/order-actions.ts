@@ -14,7 +14,10 @@ export function orderActions<T extends WithSteps>(actions: readonly T[], votes: 
 	const voting = new Set(votes.filter(({ state }) => state === 'votes').map(({ id }) => id));
 	const isMissing = ({ id }: StepMember) => !voting.has(id) && votes.some(vote => vote.id === id);
 	const interrupts = ({ steps }: T) => steps.some(step => interruptedBy(step).some(({ id }) => voting.has(id)));
-	const needsAll = ({ steps }: T) => steps.some(({ needsAllVoters }) => needsAllVoters);
+	// Without quorum, a step that only says to keep all data must be read before any member is started.
+	const hasQuorum = voting.size >= quorumOf(votes.length);
+	const needsAll = ({ steps }: T) =>
+		steps.some(({ needsAllVoters, isProof }) => needsAllVoters && (hasQuorum || !isProof));
 	const restores = ({ steps }: T) => restoredBy(steps).some(isMissing);
 
 	const rest = [...actions];

@@ -18,6 +18,14 @@ const refused = v.object({
 	permissions: v.record(factNameShape, permissionShape),
 });
 
+/** Kubernetes, etcd or hosts that were asked and could not be read. */
+export type UnreadSource = Infer<typeof unreadSource>;
+const unreadSource = v.object({
+	names: texts,
+	/** With the reason, if it is known. */
+	sentence: text,
+});
+
 const share = v.object({ all: number, ready: number });
 
 /** About a support bundle or other saved output, whose report is about the past. */
@@ -56,6 +64,9 @@ export const reportShape = v.object({
 	votes: v.exactOptional(v.array(voteShape)),
 	/** The state of the hosts that were read, if the cluster does not show it, as a sentence. */
 	hostSummary: v.exactOptional(text),
+	unreadSources: v.exactOptional(v.array(unreadSource)),
+	/** The databases are large, and their hashes were not compared. */
+	isDataUncompared: v.exactOptional(v.literal(true)),
 	/** Options that connect the `quorum` commands in remedies to this cluster. */
 	planOptions: v.exactOptional(text),
 	/** What changed shortly before the findings of the causes began, the most telling first. */

@@ -7,7 +7,8 @@ import { canWait } from './urgency.ts';
 export type HealthLevel = 'healthy' | 'warning' | 'error' | 'unknown';
 
 /** Why a run without findings does not prove health. */
-export type Gap = 'unreached' | 'crashed' | 'files-unread' | 'unexplained' | 'nothing-known' | 'mostly-unknown';
+export type Gap =
+	'unreached' | 'crashed' | 'files-unread' | 'unexplained' | 'nothing-known' | 'source-unread' | 'mostly-unknown';
 
 export interface VerdictOptions {
 	/** `saved`: a recording or an import. `files`: logs, data directories and copied text. Default: `saved`. */
@@ -57,7 +58,10 @@ function findGap(report: Report): Gap | undefined {
 	if (report.isUnexplained) {
 		return 'unexplained';
 	}
-	return isNothingKnown(report) ? 'nothing-known' : isMostlyUnknown(report) ? 'mostly-unknown' : undefined;
+	if (isNothingKnown(report)) {
+		return 'nothing-known';
+	}
+	return report.unreadSources ? 'source-unread' : isMostlyUnknown(report) ? 'mostly-unknown' : undefined;
 }
 
 /** Healthy only if reads work and nothing needs a fix. */

@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { namesOf } from '../base/name-list.ts';
 import { mainCauseOf, type Explained, type ExplainedCause } from '../engine/explain.ts';
@@ -36,6 +37,9 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	if (line.otherOutages > 0) {
 		const count = line.otherOutages;
 		sentences.push(count === 1 ? t('There is 1 more cause.') : t('There are {0} more causes.', count));
+	}
+	if (explained.isDataUncompared && !isFailing(line.status)) {
+		sentences.push(describeUncompared());
 	}
 	if (line.notReady.length > 0) {
 		sentences.push(t('Not ready: {0}.', namesOf(line.notReady)));
@@ -94,12 +98,30 @@ function describeWithoutCause(line: FirstLine, explained: FirstLineInput): strin
 		return [...describeGap(line), ...describeStatus(status, explained)];
 	}
 	const { hostSummary } = explained;
-	return hostSummary === undefined
-		? describeState(status, explained)
-		: [...describeStatus(status, explained), ...describeShortfalls(status, explained), hostSummary];
+	const unreadSources = explained.unreadSources?.map(({ sentence }) => sentence) ?? [];
+	if (hostSummary === undefined && unreadSources.length === 0) {
+		return describeState(status, explained);
+	}
+	const state = [...describeStatus(status, explained), ...describeShortfalls(status, explained)];
+	return [
+		...(isFailing(status) ? [...state, ...unreadSources] : [...unreadSources, ...state]),
+		...(hostSummary === undefined ? [] : [hostSummary]),
+	];
+}
+
+function describeUncompared(): string {
+	return forFrontEnd({
+		commandLine: t('The data of the members was not compared: use --deep.'),
+		editor: t('The data of the members was not compared: use "Diagnose etcd with Data Comparison…".'),
+	});
 }
 
 function describeCause(cause: ExplainedCause, { status, blocker }: FirstLine, explained: FirstLineInput): string[] {
+	if (status === 'partly-read') {
+		// The cause is often also the reason, so the errors would only distract from it.
+		const unread = namesOf(explained.unreadSources?.flatMap(({ names }) => names) ?? []);
+		return [causeSentence(cause), ...describeStateBeside(cause, status, explained), t('Could not read {0}.', unread)];
+	}
 	if (cause.effect !== undefined || status === 'not-queried') {
 		const state = describeStateBeside(cause, status, explained);
 		// What fails comes before what still works.

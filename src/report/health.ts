@@ -39,6 +39,9 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 		const isSilent = report.causes?.some(({ cause }) => cause === 'kubernetes/api-server-silent');
 		return isSilent ? t('API server does not respond') : t('API server not ready');
 	}
+	if (report.unreadSources && state?.writes !== 'fail') {
+		return t('partly read');
+	}
 	if (state?.reads === 'work' || (state?.reads === 'unknown' && state.writes === 'fail')) {
 		const { writes, healthy, notQueried } = state;
 		if (writes === 'fail') {

@@ -31,6 +31,7 @@ export function jsonReportOf(report: Report, quorum: string): Record<string, unk
 		verdicts: report.verdicts.map(verdict => verdictOf(verdict, report)),
 		...(report.notes.length > 0 && { notes: report.notes }),
 		uncheckedFiles: report.uncheckedFiles,
+		unreadSources: report.unreadSources?.map(({ sentence }) => sentence),
 		...(report.saved && {
 			saved: {
 				...report.saved,

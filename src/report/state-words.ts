@@ -30,6 +30,12 @@ export function describeStatus(status: ClusterStatus, { state }: ClusterStates):
 			return [t('etcd works.')];
 		case 'api-server-works':
 			return [t('The API server works.')];
+		case 'partly-read':
+			return [
+				state?.reads === 'work'
+					? t('etcd serves reads: {0} of {1} members are healthy.', state.healthy, state.members)
+					: t('The API server responds.'),
+			];
 		case 'unknown':
 		case 'not-queried':
 			return [];
@@ -68,10 +74,11 @@ export function describeState(status: ClusterStatus, cluster: ClusterStates): st
 
 /** What `describeState` would warn about, for a first line that must not say that the cluster works. */
 export function describeShortfalls(status: ClusterStatus, { state, kubernetes }: ClusterStates): string[] {
-	const isAtLimit = status === 'works' && hasLostSpareVotes(state);
+	const responds = status === 'works' || status === 'api-server-works' || status === 'partly-read';
+	const isAtLimit = responds && state?.reads === 'work' && hasLostSpareVotes(state);
 	return [
 		...(isAtLimit ? [t('One more failure loses quorum.')] : []),
-		...(status === 'works' || status === 'api-server-works' ? describeWorkloads(kubernetes) : []),
+		...(responds ? describeWorkloads(kubernetes) : []),
 	];
 }
 
@@ -162,6 +169,9 @@ export function describeStateWithCause(cause: ExplainedCause, status: ClusterSta
 	];
 }
 
+/** With these causes, etcd serves reads, but not of the keys of the cluster. */
+const withoutData = ['host/data-new', 'host/data-not-mounted'];
+
 /** What still works, beside the sentence of a cause that says what fails: on a host, in a workload, or for some clients. */
 export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus, cluster: ClusterStates): string[] {
 	const { state, kubernetes } = cluster;
@@ -171,6 +181,13 @@ export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus
 	switch (status) {
 		case 'works':
 		case 'api-server-works':
+			if (withoutData.includes(cause.cause) && !isAtLimit) {
+				return [];
+			}
+			// The cause says what is wrong with writes.
+			if (impact === 'writes' && layer === undefined && status === 'works') {
+				return [t('Reads succeed.')];
+			}
 			if (kubernetes === undefined) {
 				return [ofEtcd];
 			}
@@ -199,6 +216,11 @@ export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus
 			}
 			// The cause says what is wrong with the API server.
 			return state?.reads === 'work' ? [ofEtcd] : [];
+		case 'partly-read':
+			if (state?.reads !== 'work' || withoutData.includes(cause.cause)) {
+				return [];
+			}
+			return [isAtLimit ? t('etcd serves reads, but one more failure loses quorum.') : t('etcd serves reads.')];
 		case 'unknown':
 			// A cause without a layer is about the connection to etcd, and says what could not be checked.
 			return layer === undefined ? [] : [t('It is not known whether the cluster works.')];

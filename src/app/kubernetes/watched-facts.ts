@@ -10,7 +10,8 @@ import type { WatchSettings } from '../../kubernetes/client/watch.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { KubeObject, Listing } from '../../model/kubernetes.ts';
 import { watchedNames, type ResourceName } from '../../model/kubernetes-resources.ts';
-import { explainLoading, WatchedList, type ListState } from './watched-list.ts';
+import { explainLoading } from '../live/pending-gaps.ts';
+import { WatchedList, type ListState } from './watched-list.ts';
 
 export interface Polled extends Collected {
 	/** A list is still being read, so a later poll can know more. */

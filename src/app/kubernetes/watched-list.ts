@@ -14,6 +14,7 @@ import {
 } from '../../model/kubernetes.ts';
 import { kubernetesResources, type ResourceName } from '../../model/kubernetes-resources.ts';
 import { PermissionError, type Permission } from '../../model/permission.ts';
+import { explainLoading } from '../live/pending-gaps.ts';
 
 /** A list, the reason why there is none, or both for a part of it. */
 export interface ListState {
@@ -96,10 +97,6 @@ export class WatchedList {
 		}
 		return readAt;
 	}
-}
-
-export function explainLoading(): string {
-	return t('The list is still being read.');
 }
 
 /** Warnings stay longest. Times are RFC 3339 in UTC, which sorts as text. */

@@ -15,6 +15,22 @@ export function ofCluster<T>(replies: readonly Reply<T>[], statuses: Facts['stat
 }
 
 /**
+ * `ofCluster`, also without a member that leads a cluster of its own while others still list it. If it was started with the
+ * same token and only its own peer URL, as kubeadm starts the first node, it has the same IDs: only its member list differs.
+ */
+export function withoutStrangers<T>(replies: readonly Reply<T>[], { statuses, memberLists }: About): Reply<T>[] {
+	const lists = answersOf(memberLists);
+	const listed = lists.flatMap(({ answer: { members } }) => (members.length > 1 ? members.map(({ id }) => id) : []));
+	const strangers = answersOf(statuses).filter(
+		({ endpoint, answer }) =>
+			lists.find(list => list.endpoint === endpoint)?.answer.members.length === 1 &&
+			answer.leaderId === answer.memberId &&
+			listed.includes(answer.memberId),
+	);
+	return ofCluster(replies, statuses).filter(reply => strangers.every(({ endpoint }) => endpoint !== reply.endpoint));
+}
+
+/**
  * Members of the cluster. Lists can differ, so the most recent one is used: the leader's in the highest term, otherwise
  * that of the member with the highest applied index. Empty if there is no list.
  */

@@ -1,4 +1,4 @@
-import { currentMembers, isLeftover, isStarted, ofCluster } from './cluster.ts';
+import { currentMembers, isLeftover, isStarted, ofCluster, withoutStrangers } from './cluster.ts';
 import { hasPeer, increasesOf, listsPeers, sampleValue, watchOf, type Watch } from './counters.ts';
 import { isRaftStalled } from './stall.ts';
 import type { Facts, Member, Reply, RequestFailure, Status } from '../../model/facts.ts';
@@ -45,7 +45,7 @@ function stateOf(member: Member, facts: Asked): Voter['state'] {
 	}
 	if (answersOf(own).length > 0) {
 		// A member that started its own cluster can keep its ID, but is not in this cluster.
-		const answers = answersOf(ofCluster(own, statuses));
+		const answers = answersOf(withoutStrangers(own, facts));
 		const isStalled = answersOf(facts.metrics ?? []).some(each => each.memberId === member.id && isRaftStalled(each));
 		const isLed = !isStalled && answers.some(({ answer }) => answer.leaderId !== '0');
 		return isLed ? 'answered' : answers.length > 0 ? 'leaderless' : 'down';
@@ -64,6 +64,14 @@ export function unqueriedDown({ statuses, peerConnections = [], metrics = [] }: 
 			(!pages.some(samples => hasPeer(samples, memberId)) || isUnheard(memberId, metrics)) &&
 			peerConnections.every(reply => reply.memberId !== memberId || isDown(reply)),
 	);
+}
+
+/** Endpoints that do not respond, and belong to no member in the list. */
+export function unlistedIn(facts: Pick<Facts, 'statuses' | 'memberLists'>): FailedReply[] {
+	const { statuses } = facts;
+	// Otherwise, the endpoint can be another address of a member that was not queried.
+	const isAsked = currentMembers(facts).every(({ id }) => statuses.some(({ memberId }) => memberId === id));
+	return isAsked ? failedReplies(statuses).filter(reply => isDown(reply) && reply.memberId === undefined) : [];
 }
 
 /** Several heartbeats, also with the longest interval that etcd recommends. Quorum default. */

@@ -52,6 +52,11 @@ export function sizesInMetrics(metrics: Facts['metrics']): Space[] {
 	});
 }
 
+/** etcd rejects each new value, also before an alarm is active. */
+export function isOverQuota({ sizeBytes, quotaBytes }: Space): boolean {
+	return sizeBytes >= quotaBytes;
+}
+
 /** The voters that raised NOSPACE and may still be full. The sizes of the others say nothing about them: each has its own quota. */
 export function findUnmeasured(facts: Partial<Facts>, findings: readonly Finding[]): From[] {
 	return findRaisers(facts, findings, ['not-asked', 'silent']);

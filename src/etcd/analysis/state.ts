@@ -1,21 +1,23 @@
-import { hasPeer, listsPeers, sampleValue, watchOf } from './counters.ts';
+import { hasPeer, increaseOf, listsPeers, sampleValue, watchOf } from './counters.ts';
 import { alarmIn } from './alarms.ts';
-import { ofCluster } from './cluster.ts';
+import { currentMembers, withoutStrangers } from './cluster.ts';
 import { readHistories } from './history/member-history.ts';
 import { findLinks } from './links/find-links.ts';
 import { countToleratedFailures } from './links/groups.ts';
 import { listedAs } from './votes.ts';
-import { isCutOffFromMajority, isDown, isOutOfReach, votersOf, type Voter } from './quorum.ts';
+import { isCutOffFromMajority, isDown, isOutOfReach, unlistedIn, votersOf, type Voter } from './quorum.ts';
+import { isOverQuota, sizesOf } from './space.ts';
 import type { ClusterState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findHealthReply, isSameMember, reportsAlarm } from '../../model/health-pages.ts';
 import { answersOf, failedReplies, isOmitted, type FailedReply } from '../../model/reply.ts';
+import { findSeparateClusters } from '../../model/separate-clusters.ts';
 import { isPolled } from '../../model/series.ts';
 import { quorumOf } from '../../model/members.ts';
 
 type StateFacts = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> & Partial<Facts>;
 
-/** What works now. Nothing is written: writes work if the revision grows, and fail if an alarm or lost quorum blocks it. */
+/** What works now. Nothing is written: writes work if the revision grows, and fail without quorum, with an alarm or above a quota. */
 export function stateOf(facts: Partial<Facts>): ClusterState | undefined {
 	const { statuses, memberLists, linearizableReads } = facts;
 	return statuses && memberLists && linearizableReads && statuses.length > 0
@@ -88,13 +90,11 @@ function isHealthy({ member, state }: Voter, { linearizableReads }: StateFacts):
 }
 
 /** A denied read does not show whether reads work, nor does a single endpoint if the other members may have quorum. */
-function readsOf(
-	{ linearizableReads, statuses, hosts = [] }: StateFacts,
-	voters: readonly Voter[],
-): ClusterState['reads'] {
-	const reads = ofCluster(linearizableReads, statuses);
+function readsOf(facts: StateFacts, voters: readonly Voter[]): ClusterState['reads'] {
+	const { linearizableReads, statuses, hosts = [] } = facts;
+	const reads = withoutStrangers(linearizableReads, facts);
 	if (answersOf(reads).length > 0) {
-		return 'work';
+		return mayBeSplit(facts) ? 'unknown' : 'work';
 	}
 	const silent = failedReplies(reads);
 	const notQueried = voters.filter(({ state }) => state === 'not-asked').length;
@@ -114,15 +114,26 @@ function readsOf(
 	return silent.length > 0 && silent.every(isFailure) ? 'fail' : 'unknown';
 }
 
+/** A member that lists only itself always serves reads. Beside other endpoints, that says nothing about the cluster that they mean. */
+function mayBeSplit(facts: StateFacts): boolean {
+	return currentMembers(facts).length === 1 && (unlistedIn(facts).length > 0 || findSeparateClusters(facts).length > 0);
+}
+
 function writesOf(facts: StateFacts, reads: ClusterState['reads']): Pick<ClusterState, 'writes' | 'windowMs'> {
 	const { statuses, alarms = [], metrics = [] } = facts;
-	const watches = answersOf(ofCluster(metrics, statuses)).flatMap(reply => watchOf(reply) ?? []);
+	const watches = answersOf(withoutStrangers(metrics, facts)).flatMap(reply => watchOf(reply) ?? []);
 	// The windows of a watched cluster differ a little, which must not change its first line each time.
 	const lengths = watches.map(({ seconds }) => (isPolled(facts) && seconds > 1 ? Math.floor(seconds) : seconds));
 	const windowMs = Math.max(0, ...lengths) * 1000;
-	const fromStatuses = answersOf(ofCluster(statuses, statuses)).flatMap(({ answer }) => answer.errors.flatMap(alarmIn));
-	const raised = [...fromStatuses, ...answersOf(ofCluster(alarms, statuses)).flatMap(({ answer }) => answer)];
-	if (reads === 'fail' || raised.length > 0) {
+	const fromStatuses = answersOf(withoutStrangers(statuses, facts)).flatMap(({ answer }) =>
+		answer.errors.flatMap(alarmIn),
+	);
+	const raised = [...fromStatuses, ...answersOf(withoutStrangers(alarms, facts)).flatMap(({ answer }) => answer)];
+	// etcd raises the alarm only at the next write. A quota that the user has given can be wrong.
+	const isFull =
+		sizesOf({ statuses: withoutStrangers(statuses, facts), metrics }).some(isOverQuota) &&
+		watches.every(watch => increaseOf(watch, 'etcd_mvcc_put_total') === 0);
+	if (reads === 'fail' || raised.length > 0 || isFull) {
 		return { writes: 'fail', windowMs };
 	}
 	const grown = watches.flatMap(({ first, second }) => {

@@ -4,7 +4,7 @@ import type { ClusterState, KubernetesState } from '../../model/cause.ts';
 import type { HostReply } from '../../model/host.ts';
 import { conditionOf } from './condition.ts';
 import { rootAdvice } from './fault.ts';
-import { componentIn, machinesOf } from './machine.ts';
+import { machinesOf } from './machine.ts';
 import { joinSameSentences } from './same-sentences.ts';
 
 /** Why hosts, or parts of them, were not read. */
@@ -16,12 +16,11 @@ export function notesOnHosts(hosts: readonly HostReply[]): string[] {
 	return joinSameSentences(notes);
 }
 
-/** The state of the hosts. Undefined if the cluster and all hosts responded and all components work: then its state says more. */
+/** The state of the hosts. Undefined if the cluster responded and all components work: then its state says more. */
 export function summarizeHosts(
 	hosts: readonly HostReply[],
 	state: ClusterState | undefined,
 	kubernetes: KubernetesState | undefined,
-	apiGap: string | undefined,
 ): string | undefined {
 	const machines = machinesOf(hosts);
 	const listOf = (isMeant: (condition: string) => boolean): string[] =>
@@ -40,13 +39,8 @@ export function summarizeHosts(
 	if (failing.length > 0) {
 		return t('A health check failed for an unknown reason: {0}. Diagnose again.', failing.join('; '));
 	}
-	const hasApiServer = machines.some(each => componentIn(each.state, 'kube-apiserver', 'k3s', 'rke2'));
-	if (hasApiServer && state?.reads === 'work' && kubernetes === undefined && apiGap !== undefined) {
-		return t('The API server could not be queried: {0}', apiGap);
-	}
 	if ((state !== undefined && state.reads !== 'unknown') || kubernetes !== undefined) {
-		const unread = hosts.filter(host => 'failure' in host).map(({ name }) => name);
-		return unread.length > 0 ? t('Hosts that could not be read: {0}.', namesOf(unread)) : undefined;
+		return undefined;
 	}
 	const running = listOf(condition => condition === 'works');
 	return running.length > 0

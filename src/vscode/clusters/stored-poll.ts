@@ -1,6 +1,6 @@
 import { listNames } from '../../app/live/held-facts.ts';
 import { omitFacts } from '../../app/live/outdated-facts.ts';
-import { t } from '../../base/localize.ts';
+import { explainNotKept } from '../../app/live/pending-gaps.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
 import type { FactName } from '../../model/facts.ts';
@@ -52,7 +52,7 @@ export function prepareForStoring({ run, held }: Poll): SessionRun {
 			? (['apiServerMetrics', 'apiServerMetricsLater'] as const)
 			: []),
 	];
-	const reason = t('This data is too large to keep for the next window.');
+	const reason = explainNotKept();
 	const lost = listNames(facts).flatMap(name => (left.includes(name) ? [[name, reason]] : []));
 	const { pods } = facts;
 	const plane = pods && left.includes('pods') && { pods: { ...pods, objects: controlPlanePods(pods.objects) } };

@@ -689,6 +689,18 @@ describe('What the cluster and a log say about a host', () => {
 			assert.doesNotMatch(action, /systemctl|kubeadm|\brm\b/);
 		});
 
+		it('names it by the age of its folder and objects if the log no longer shows the start', async () => {
+			const replayWith = (objectsAgeMs: number) =>
+				replay((state, facts) => {
+					foundCluster(state, facts, 'restarting');
+					found(state.etcdData).createdAt = state.now - 10 * minute;
+					dateObjects(facts, state.now - objectsAgeMs);
+				});
+			assert.match((await replayWith(9 * minute)).summary, /missing on cp3 because etcd started with an empty/);
+			// A restore also creates the folder.
+			assert.doesNotMatch((await replayWith(day)).findings.join(), /host\/data-new/);
+		});
+
 		const accepted: Record<string, (state: State, facts: Facts) => unknown> = {
 			'restored data': (state, facts) => foundCluster(state, facts, 'restarting'),
 			'a new node before the cluster has issued a certificate': (state, facts) => {
@@ -795,12 +807,30 @@ describe('What the cluster and a log say about a host', () => {
 		it('accepts an old one, also as the last line', async () => assertQuiet(await replay(state => logAt(state, day))));
 	});
 
+	it('does not blame a hanging etcd on certificate errors from before their renewal', async () => {
+		const replayRenewed = (agoMs: number) =>
+			replay((state, facts) => {
+				const ts = new Date(state.now - 60 * minute).toISOString();
+				const error = 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid';
+				const line = JSON.stringify({ level: 'warn', ts, msg: 'prober detected unhealthy status', error });
+				Object.assign(found(part(state, 'etcd').log), { lines: Array(5).fill(`${ts} stderr F ${line}`), previous: [] });
+				found(part(state, 'etcd').health).outcome = 'timeout';
+				silence(facts, 'cp3');
+				certificate(state, 'etcd/peer.crt').modifiedAt = state.now - agoMs;
+			});
+		assert.match((await replayRenewed(day)).summary, /expired/);
+		assert.doesNotMatch((await replayRenewed(30 * minute)).summary, /expired/);
+	});
+
 	it('does not call a node healthy whose API server could not be queried', async () => {
 		const { summary } = await replay((_state, facts, gaps) => {
 			['apiServerHealth', 'nodes', 'pods'].forEach(name => Reflect.deleteProperty(facts, name));
 			gaps['apiServerHealth'] = 'Access is denied.';
 		});
-		assert.equal(summary, 'etcd works. The API server could not be queried: Access is denied.');
+		assert.equal(
+			summary,
+			'The API server could not be queried: Access is denied. etcd serves reads: 3 of 3 members are healthy.',
+		);
 	});
 
 	it('names the address that the peer certificate of a member lacks', async () => {

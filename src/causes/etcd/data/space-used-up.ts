@@ -9,6 +9,7 @@ import { namesOf } from '../../../base/name-list.ts';
 import {
 	findUnmeasured,
 	fitsAfterDefragmentation,
+	isOverQuota,
 	sizesInMetrics,
 	sizesOf,
 	type Space,
@@ -75,9 +76,10 @@ export default cause({
 		const order = action.flatMap(({ members = [] }) => members);
 		const [shown = first] = order.flatMap(({ endpoint }) => full.filter(({ from }) => from.endpoint === endpoint));
 		const quota = formatBytes(shown.quotaBytes);
+		const over = isReached ? undefined : [shown, ...full].find(isOverQuota);
 		yield {
 			because: !isReached
-				? t('writes will fail when the database reaches its space quota of {0}', quota)
+				? describeBeforeAlarm(over, quota)
 				: isAll
 					? t('the database has reached its space quota of {0} (NOSPACE)', quota)
 					: t(
@@ -85,13 +87,23 @@ export default cause({
 							namesOf(full.map(each => nameOf(each.from))),
 							quota,
 						),
-			evidence: [evidenceOf(shown), ...objectsByResource(facts.apiServerMetrics)],
+			evidence: [
+				evidenceOf(over ?? shown),
+				...(over ? [t('The next write raises the NOSPACE alarm, so diagnose again after these steps.')] : []),
+				...objectsByResource(facts.apiServerMetrics),
+			],
 			action,
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
 			anchor: etcdFlagAnchor(['quota-backend-bytes'], shown.from),
 		};
 	},
 });
+
+function describeBeforeAlarm(over: Space | undefined, quota: string): string {
+	return over
+		? t('the database of {0} is larger than its space quota of {1}', nameOf(over.from), formatBytes(over.quotaBytes))
+		: t('writes will fail when the database reaches its space quota of {0}', quota);
+}
 
 function explainUnmeasured(members: readonly From[]): Proposed[] {
 	const names = namesOf(members.map(nameOf));

@@ -7,6 +7,7 @@ import { answersOf } from '../../../model/reply.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { currentMembers } from '../../../etcd/analysis/cluster.ts';
 import { newestOf, uptimeMs } from '../../../etcd/analysis/counters.ts';
+import { unlistedIn } from '../../../etcd/analysis/quorum.ts';
 import { stepMember } from '../../../etcd/analysis/votes.ts';
 import { startAlone } from '../../../etcd/steps/keep-one-member.ts';
 import {
@@ -20,7 +21,7 @@ import {
 	replacePlan,
 	type MemberFacts,
 } from '../../../etcd/steps/member-steps.ts';
-import notAMember, { unlistedIn } from './not-a-member.ts';
+import notAMember from './not-a-member.ts';
 import { hostOf, names, respondingVoters, saveSnapshot, snapshotName, start, stop } from '../../../etcd/steps/steps.ts';
 
 const disagreements = ['etcd/leader-disagreement', 'etcd/member-lists-differ', 'etcd/revision-diverges'] as const;
@@ -51,6 +52,7 @@ export default cause({
 		);
 		if (forced.length > 1) {
 			yield {
+				effect: t('Clients can get different answers'),
 				because: t('{0} each list only themselves, and accept writes that the others do not get', names(forced)),
 				evidence: contents,
 				action: [...forced.map(member => saveSnapshot(member, facts.now)), compareAllHosts()],
@@ -61,6 +63,7 @@ export default cause({
 			const [page] = answersOf(facts.metrics ?? []);
 			const uptime = page && uptimeMs(newestOf(page), facts.now);
 			yield {
+				effect: t('Data can be missing'),
 				because: t('{0} lists only itself, and may have been forced into a cluster of its own', alone.name),
 				evidence: [
 					t('No response from {0}. Do not delete the data there: it can be newer.', names(others)),

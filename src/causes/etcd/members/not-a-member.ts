@@ -1,9 +1,8 @@
 import { currentMembers } from '../../../etcd/analysis/cluster.ts';
 import { findingsAbout, nameOf } from '../../../etcd/analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
-import { isDown } from '../../../etcd/analysis/quorum.ts';
+import { unlistedIn } from '../../../etcd/analysis/quorum.ts';
 import { cause } from '../../../engine/cause.ts';
-import { failedReplies, type FailedReply } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { stepMember } from '../../../etcd/analysis/votes.ts';
@@ -54,14 +53,6 @@ export default cause({
 		}
 	},
 });
-
-/** Endpoints that do not respond, and belong to no member in the list. */
-export function unlistedIn(facts: Pick<MemberFacts, 'statuses' | 'memberLists'>): FailedReply[] {
-	const { statuses } = facts;
-	// Otherwise, the endpoint can be another address of a member that was not queried.
-	const isAsked = currentMembers(facts).every(({ id }) => statuses.some(({ memberId }) => memberId === id));
-	return isAsked ? failedReplies(statuses).filter(reply => isDown(reply) && reply.memberId === undefined) : [];
-}
 
 function addAgain(member: StepMember, facts: MemberFacts): Step[] {
 	const voters = respondingVoters(facts);

@@ -1,4 +1,4 @@
-import { currentMembers, isStarted } from '../../../etcd/analysis/cluster.ts';
+import { currentMembers, isStarted, withoutStrangers } from '../../../etcd/analysis/cluster.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../../../etcd/analysis/names.ts';
 import { attendanceOf, votersOf } from '../../../etcd/analysis/quorum.ts';
@@ -8,8 +8,8 @@ import type { Proposed } from '../../../engine/candidate.ts';
 import { cause } from '../../../engine/cause.ts';
 import { clusterIdOf, sameUrl } from '../../../model/members.ts';
 import type { Finding } from '../../../model/finding.ts';
-import type { Facts, From, Member, Status } from '../../../model/facts.ts';
-import { answersOf, failedReplies, type Answered } from '../../../model/reply.ts';
+import type { Facts, From, Member } from '../../../model/facts.ts';
+import { answersOf, failedReplies } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { listedMember } from '../../../etcd/analysis/votes.ts';
 import {
@@ -26,8 +26,6 @@ import { keepOneMember } from '../../../etcd/steps/keep-one-member.ts';
 import { replaceTogether } from '../../../etcd/steps/replace-together.ts';
 import { awaitVoters, respondingVoters, saveSnapshot } from '../../../etcd/steps/steps.ts';
 import { contentsAt } from '../../../etcd/analysis/copies/contents.ts';
-
-type Lists = Pick<Facts, 'memberLists'>;
 
 /**
  * A member was started from a snapshot, or with an empty data directory and `--initial-cluster-state=new`. It creates its
@@ -56,13 +54,15 @@ export default cause({
 		}
 		const strangers = all.filter(({ place }) => isStarted(place));
 		const places = [...new Set(strangers.map(({ place }) => place))];
+		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
+		const impact = isLost && places.some(({ isLearner }) => !isLearner) ? 'outage' : 'redundancy';
 		if (places.length > 1) {
 			const about = strangers.flatMap(({ from, place }) => [from, { ...from, memberId: place.id }]);
 			yield {
 				because: t('{0} belong to other clusters', namesOf(places.map(({ name, id }) => name || id))),
 				evidence: contentsInWords([...places.map(listedMember), ...respondingVoters(facts).slice(-1)], facts),
 				action: replaceTogether(places, facts, false),
-				impact: 'redundancy',
+				impact,
 				anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster']),
 				explains: findingsAbout(findings, about),
 			};
@@ -72,11 +72,13 @@ export default cause({
 			const name = place.name || nameOf(from);
 			const member = { ...listedMember(place), endpoint: from.endpoint };
 			const others = othersThan(member, facts);
+			// A member that was forced into a new cluster keeps its data.
+			const hasData = others.every(other => revisionAt(other.endpoint, facts) <= revisionAt(member.endpoint, facts));
+			const started = hasData
+				? t('{0} has started a cluster of its own', name)
+				: t('{0} has started a new, empty cluster', name);
 			yield {
-				because:
-					clusterId === judged
-						? t('{0} has started a new, empty cluster', name)
-						: t('{0} belongs to another cluster', name),
+				because: clusterId === judged ? started : t('{0} belongs to another cluster', name),
 				evidence: [
 					clusterId === judged
 						? t('{0} lists only itself as a member and accepts writes, which the other members do not get.', name)
@@ -84,7 +86,7 @@ export default cause({
 					...contentsInWords([member, ...others.slice(-1)], facts),
 				],
 				action: actionOf(place, member, facts),
-				impact: 'redundancy',
+				impact,
 				anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
 				explains: findingsAbout(findings, [
 					{ ...from, memberId: place.id },
@@ -152,21 +154,13 @@ function strangersIn(facts: StrangerFacts, judged: string): { readonly from: Fro
 		const from = failedReplies(facts.statuses).find(({ memberId }) => memberId === peer.memberId) ?? peer;
 		return clusterId === judged || isAlive(peer.memberId) ? [] : [{ from, clusterId }];
 	});
-	const alone = answersOf(facts.statuses).filter(each => isAlone(each, facts, judged));
+	const inside = withoutStrangers(facts.statuses, facts);
+	const alone = answersOf(facts.statuses).filter(each => !inside.includes(each));
 	return [...alone.map(from => ({ from, clusterId: from.answer.clusterId })), ...waiting];
 }
 
-/**
- * Whether the member is in a cluster of its own. If it was started with the same token and only its own peer URL, as
- * kubeadm starts the first node, it gets the same cluster ID and member ID again: then only its member list differs.
- */
-function isAlone({ endpoint, answer }: Answered<Status>, facts: Lists, judged: string): boolean {
-	const lists = answersOf(facts.memberLists);
-	const own = lists.find(list => list.endpoint === endpoint)?.answer.members;
-	const isListed = lists.some(
-		list => list.answer.members.length > 1 && list.answer.members.some(({ id }) => id === answer.memberId),
-	);
-	return answer.clusterId !== judged || (own?.length === 1 && answer.leaderId === answer.memberId && isListed);
+function revisionAt(endpoint: string, facts: MemberFacts): number {
+	return contentsAt(endpoint, facts)?.revision ?? 0;
 }
 
 /** Members that lost their data together form the larger cluster. */
@@ -181,9 +175,8 @@ function actionOf(place: Member, member: StepMember, facts: MemberFacts): Step[]
 	if (isLed) {
 		return stopAndReplace(place, facts);
 	}
-	const revisionAt = (endpoint: string) => contentsAt(endpoint, facts)?.revision ?? 0;
 	// A member with as much data as the others can be the result of a recovery.
-	if (others.every(endpoint => revisionAt(endpoint) <= revisionAt(member.endpoint))) {
+	if (others.every(endpoint => revisionAt(endpoint, facts) <= revisionAt(member.endpoint, facts))) {
 		return [compareAllHosts()];
 	}
 	const unlessRestored = manual(

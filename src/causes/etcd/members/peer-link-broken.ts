@@ -77,7 +77,9 @@ export default manualCause({
 		);
 		const own = findingsAbout(explains, apart.map(listedAs)).filter(({ subject }) => subject.kind === 'member');
 		const fault = withUnresolved(describeFault(pairs, links), apart.map(listedAs), facts);
+		const impact = isLost ? (hasEnough ? 'outage' : 'redundancy') : decideImpact(pairs, links, explains, facts);
 		yield {
+			...(impact === 'writes' && { effect: t('Writes can fail') }),
 			...(!isCut && { variant: { id: 'etcd/peer-link-broken', title: t('Connections between members fail') } }),
 			because: absent === undefined ? fault : t('{0}, and {1}', fault, absent),
 			evidence: [...describeQuorum(links), ...describeSigns(pairs, links), ...peerEvidence(apart.map(listedAs), facts)],
@@ -91,7 +93,7 @@ export default manualCause({
 							warning: warnOfRecovery(),
 						},
 			),
-			impact: isLost ? (hasEnough ? 'outage' : 'redundancy') : decideImpact(pairs, links, explains, facts),
+			impact,
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], { memberName: apart[0]?.name ?? '' }),
 			explains,
 			breaks: listLinksOf(ends),

@@ -84,7 +84,7 @@ function readLoggedAttempts(from: MemberView, to: MemberView): 'fails' | undefin
 function isRunning(view: MemberView, all: readonly MemberView[]): boolean {
 	const { member, status, page, isPeerPortUp, hasChangedLife, silentInLog } = view;
 	const showsLife = page !== undefined || isPeerPortUp || silentInLog.length > 0 || isHeard(member.id, all);
-	return status !== undefined || (!hasChangedLife && showsLife);
+	return status !== undefined || (!hasChangedLife && !view.hasLeft && showsLife);
 }
 
 /** Two followers that both miss heartbeats miss those of each other, if no other peer can be the reason. */

@@ -1,7 +1,7 @@
 import type { Facts, Member, MetricsWindow, Status } from '../../../model/facts.ts';
 import { clusterIdOf } from '../../../model/members.ts';
 import { answersOf, failedReplies, type Answered } from '../../../model/reply.ts';
-import { currentMembers, isLeftover, isStarted, ofCluster } from '../cluster.ts';
+import { currentMembers, isLeftover, isStarted, withoutStrangers } from '../cluster.ts';
 import {
 	hasPeer,
 	increaseOf,
@@ -33,6 +33,8 @@ export interface MemberView {
 	readonly role: 'leader' | 'follower' | 'candidate' | undefined;
 	/** It has ended in the window or before, which also breaks connections. */
 	readonly hasChangedLife: boolean;
+	/** It is in a cluster of its own, so it exchanges no messages with these members, however good the network is. */
+	readonly hasLeft: boolean;
 	/** It started so shortly before the window that its peers may have connected only in it. */
 	readonly isNew: boolean;
 	/** Its process pauses or waits for its disk, so it can be silent over a sound connection. */
@@ -69,11 +71,17 @@ export function readMemberViews(facts: LinkFacts): MemberView[] {
 		);
 }
 
+function hasLeft({ id }: Member, about: Pick<Facts, 'statuses' | 'memberLists'>): boolean {
+	const own = answersOf(about.statuses).filter(({ memberId }) => memberId === id);
+	return own.length > 0 && withoutStrangers(own, about).length === 0;
+}
+
 function readView(member: Member, history: MemberHistory | undefined, facts: LinkFacts): MemberView {
-	const { statuses = [], metrics = [], peerConnections = [], now } = facts;
+	const { statuses = [], memberLists = [], metrics = [], peerConnections = [], now } = facts;
+	const about = { statuses, memberLists };
 	const isOwn = ({ memberId }: { readonly memberId?: string }) => memberId === member.id;
-	const status = answersOf(ofCluster(statuses, statuses)).find(({ answer }) => isOwn(answer))?.answer;
-	const page = answersOf(ofCluster(metrics, statuses)).find(isOwn);
+	const status = answersOf(withoutStrangers(statuses, about)).find(({ answer }) => isOwn(answer))?.answer;
+	const page = answersOf(withoutStrangers(metrics, about)).find(isOwn);
 	const watch = page && watchOf(page);
 	const count = (name: string, label: string) =>
 		new Map((watch ? increasesOf(watch, name) : []).map(({ labels, value }) => [labels[label] ?? '', value]));
@@ -88,6 +96,7 @@ function readView(member: Member, history: MemberHistory | undefined, facts: Lin
 		watch,
 		role: decideRole(status, watch),
 		hasChangedLife: hasEnded || (page?.answer.second !== undefined && !watch),
+		hasLeft: hasLeft(member, about),
 		isNew,
 		isStalled: page !== undefined && (isRaftStalled(page) || hasPaused(page, facts)),
 		isPeerPortUp: answersOf(peerConnections).some(peer => isOwn(peer) && peer.answer.clusterId === clusterId),

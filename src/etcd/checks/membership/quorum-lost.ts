@@ -1,6 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
-import { ofCluster } from '../../analysis/cluster.ts';
+import { withoutStrangers } from '../../analysis/cluster.ts';
 import { attendanceOf, isCutOffFromMajority, isDown, isEndedByElection, votersOf } from '../../analysis/quorum.ts';
 import { answersOf, failedReplies } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
@@ -22,7 +22,7 @@ export default check({
 	uses: ['hosts'],
 	*run(facts) {
 		const { statuses, linearizableReads } = facts;
-		const reads = ofCluster(linearizableReads, statuses);
+		const reads = withoutStrangers(linearizableReads, facts);
 		if (answersOf(reads).length > 0) {
 			return;
 		}
@@ -48,7 +48,7 @@ export default check({
 		}
 		// No read succeeded within the timeout, which is longer than an election, unless an election ended the read.
 		const isElected = failedReplies(reads).some(({ silence }) => isEndedByElection(silence));
-		const leaderless = answersOf(ofCluster(statuses, statuses)).filter(isLeaderless).length;
+		const leaderless = answersOf(withoutStrangers(statuses, facts)).filter(isLeaderless).length;
 		if (count > 0 && leaderless >= quorum && !isElected) {
 			yield {
 				...found,

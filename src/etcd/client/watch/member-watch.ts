@@ -87,10 +87,10 @@ export class MemberWatch {
 		return contact;
 	}
 
-	/** etcd logs each connection that it rejects, so one that it rejects again is not repeated. */
+	/** etcd logs each connection that it rejects, so one that it rejects again is not repeated, unless it may be restarting. */
 	async #follow(): Promise<void> {
 		let rejections = 0;
-		while (!this.#signal.aborted && (rejections < 2 || this.#servesPings)) {
+		while (!this.#signal.aborted && (rejections < 2 || this.#servesPings || this.refusal !== undefined)) {
 			const { contact, isDirect } = await this.#useConnection();
 			rejections = contact === 'rejects' ? rejections + 1 : 0;
 			// If the process has ended, its port is closed now, but perhaps only for a moment.

@@ -1,6 +1,6 @@
 import { sleep, waitAtMost } from '../../../base/node/wait.ts';
 import type { Facts, Probe, Reply, Status } from '../../../model/facts.ts';
-import { isAnswered } from '../../../model/reply.ts';
+import { failedReplies, isAnswered } from '../../../model/reply.ts';
 import { classifyContact } from '../../analysis/history/sightings.ts';
 import { reply } from '../ask.ts';
 import { calls } from '../calls.ts';
@@ -80,7 +80,9 @@ export function watchMembers(
 			// Without a window, a request can still fail late, and is then repeated.
 			await waitAtMost(confirmed, later || windowMs > 0 ? 0 : Math.max(0, leftMs), signal);
 			await Promise.all(watches.map(watch => watch.settle()));
-			const unsteady = watches.filter(({ changedAt = 0 }) => changedAt >= (later ? lookedAt : askedAt));
+			const unsteady = watches.filter(
+				each => (each.changedAt ?? 0) >= (later ? lookedAt : askedAt) || isEnding(each, later?.statuses ?? []),
+			);
 			if (later || unsteady.length > 0) {
 				revise?.(facts => reviseFacts(facts, later, unsteady, windowMs === 0 ? 0 : lookedAt - askedAt));
 			}
@@ -171,4 +173,16 @@ function isRefusal(asked: Reply<unknown>): boolean {
 
 function isRejected(status: Reply<unknown>): boolean {
 	return !isAnswered(status) && (status.silence.stage === 'dns' || classifyContact(status) === 'rejects');
+}
+
+/**
+ * A process that ends at each start, such as a removed member, hangs up on its clients for a while before its port closes. That
+ * looks like a server that requires TLS, or that rejects the client.
+ */
+function isEnding({ endpoint, sightings }: MemberWatch, statuses: readonly Reply<Status>[]): boolean {
+	const status = failedReplies(statuses).find(
+		each => each.endpoint === endpoint && classifyContact(each) === 'rejects',
+	);
+	const closings = sightings.filter(({ contact }) => contact === 'closed').length;
+	return status !== undefined && closings > (status.silence.cause === 'may-need-tls' ? 0 : 1);
 }
