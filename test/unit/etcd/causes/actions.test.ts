@@ -201,7 +201,7 @@ describe('Members that respond are not taken for the truth', () => {
 				steps.map(({ kind, members }) => `${kind} ${members?.map(({ name }) => name)}`),
 				['start m1'],
 			);
-			assert.match(causes.at(-1)?.action ?? '', /Remove no member and move no data.*Diagnose again/);
+			assert.match(causes[0]?.action ?? '', /Remove no member and move no data.*Diagnose again/);
 		});
 	}
 
