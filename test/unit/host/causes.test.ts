@@ -383,7 +383,7 @@ describe('A model of a node', () => {
 			});
 			assert.equal(
 				summary,
-				'The kubelet on cp3 is down because its unit is stopped. The cluster still serves requests.',
+				'The kubelet on cp3 is down because its unit is stopped. etcd serves reads. Could not read cp9.',
 			);
 		});
 
