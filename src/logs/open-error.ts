@@ -25,7 +25,7 @@ export function shortenError(text: string): string {
 
 export function describeOpenError({ file, line, text, program }: OpenError): string {
 	if (text === undefined) {
-		return t('{0}:{1}: this output can show a fault, but no check explains it.', file, line);
+		return t('{0}:{1}: this output can show a fault, but no check explains it.', nameOfLog(file), line);
 	}
 	const place = `${nameOfLog(file)}:${line}`;
 	const error = shortenError(withoutSecretsIn(text.trim()));

@@ -124,6 +124,9 @@ function findOtherCluster(
 function findLaterSuccess(log: ReadLog, beside: Beside): SetAsideReason | undefined {
 	const { facts, objects, broken } = beside;
 	const writers = findWorkingWriters(log, facts, broken);
+	if (writers.objects.length === 0) {
+		return undefined;
+	}
 	const names = new Set(writers.objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`));
 	const isAnyOrder = writers.isAnyOrder === true || hasGoneSilent(log.digest);
 	const shown = objects.findLast(each => {

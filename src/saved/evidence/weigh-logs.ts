@@ -1,6 +1,7 @@
 import { machinesOf } from '../../host/analysis/machine.ts';
 import type { FoundReason } from '../../logs/find-reasons.ts';
 import { reasonsOf } from '../../logs/log-reasons.ts';
+import { readDeath } from '../../logs/process-death.ts';
 import { acrossRotations } from '../../logs/rotated-logs.ts';
 import type { Facts } from '../../model/facts.ts';
 import { isRow } from '../../model/kubernetes.ts';
@@ -39,7 +40,6 @@ export function weighLogs(beside: Beside): WeighedLogs {
 		const pod = digest.pod ?? (ending === 'error' && program ? findCrashedPod(program, broken) : undefined);
 		return { ...log, digest: pod === undefined ? digest : { ...digest, pod } };
 	});
-	const taken = listTaken(facts);
 	// A remark can repeat the state of a pod, which the objects show better.
 	const repeatsPod = ({ rule }: FoundReason): boolean =>
 		broken.pods.length > 0 && rule?.kind === 'vague' && rule.layer === 'workloads';
@@ -58,7 +58,7 @@ export function weighLogs(beside: Beside): WeighedLogs {
 		}
 		if (reason) {
 			setAside.push({ ...log, reason });
-		} else if (isTaken(log, taken) || isOfSavedPod(source) || (reasons.length > 0 && reasons.every(repeatsPod))) {
+		} else if (isTaken(log, facts) || isOfSavedPod(source) || (reasons.length > 0 && reasons.every(repeatsPod))) {
 			judgedElsewhere.push(log);
 		} else if (source.writer !== undefined && broken.pods.length > 0 && reasons.length === 0) {
 			// The cause of a failing row quotes its last error.
@@ -70,25 +70,23 @@ export function weighLogs(beside: Beside): WeighedLogs {
 	return { kept, judgedElsewhere, setAside };
 }
 
-interface Taken {
-	readonly file: string;
-	readonly lines: readonly number[];
-}
-
-/** The lines of logs that have become a part of another fact. */
-function listTaken({ hosts = [], podLogs = [] }: Partial<Facts>): Taken[] {
-	const ofHosts = machinesOf(hosts).flatMap(({ state }) => state.components.flatMap(({ log }) => log ?? []));
-	return [...ofHosts.flatMap(log => [log.origin, log.previousOrigin]), ...podLogs.map(({ origin }) => origin)].filter(
-		origin => origin !== undefined,
+/** Whether the log has become a part of a host or a pod. A journal can have other lines, so its error must be among those. */
+function isTaken({ source, digest }: ReadLog, { hosts = [], podLogs = [] }: Partial<Facts>): boolean {
+	if (!hasOwner(source)) {
+		return false;
+	}
+	const error = findError(digest);
+	// The checks of a host do not read the words of a shell.
+	const hasDied = readDeath(error?.text ?? '') !== undefined;
+	const ofHosts = machinesOf(hosts)
+		.flatMap(({ state }) => state.components)
+		.flatMap(({ log, process }) => (hasDied && process ? [] : [log?.origin, log?.previousOrigin]));
+	const line = error?.line ?? digest.tail?.at(-1)?.lineNumber ?? 0;
+	return [...ofHosts, ...podLogs.map(({ origin }) => origin)].some(
+		origin =>
+			origin?.file === digest.document &&
+			(origin.lines.includes(line) || (source.origin.line === 1 && line < (origin.lines[0] ?? 0))),
 	);
-}
-
-/** A journal can have lines that belong to no component, so its error must be among those that were taken. */
-function isTaken({ source, digest }: ReadLog, taken: readonly Taken[]): boolean {
-	const line = findError(digest)?.line ?? digest.tail?.at(-1)?.lineNumber ?? 0;
-	const covers = ({ file, lines }: Taken): boolean =>
-		file === digest.document && (lines.includes(line) || (source.origin.line === 1 && line < (lines[0] ?? 0)));
-	return hasOwner(source) && taken.some(covers);
 }
 
 /** The logs of earlier incidents that alone make a component look down. A failed unit or node shows that it still is. */

@@ -53,6 +53,16 @@ describe('A log that ends with the death of its process', () => {
 		assert.match(toBrief(await explain(...healthy, 'Killed')), /was killed by SIGKILL/);
 	});
 
+	it('says so for the journal of a unit beside a healthy pod', async () => {
+		const pods = [
+			'$ kubectl get pods',
+			'NAME   READY   STATUS    RESTARTS   AGE',
+			'web    1/1     Running   0          3d',
+		];
+		const report = await explain(...pods, 'root@cp-1:~# journalctl -u etcd -o cat', ...healthy, 'Killed');
+		assert.match(verdictOfText(report).sentence, /was killed by SIGKILL/);
+	});
+
 	it('keeps the error with which it exited as the only cause', async () => {
 		const panic = readCase('panic-node-to-member');
 		const listCauses = async (...lines: string[]) => (await explain(...lines)).causes?.map(({ because }) => because);
