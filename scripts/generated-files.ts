@@ -20,6 +20,7 @@ import { causesPage, readCauseSources } from './causes-page.ts';
 import { checksPage, chinese, english } from './checks-page.ts';
 import { cliPage } from './cli-page.ts';
 import { catalogOf } from './words.ts';
+import { settingNames, settingNamesPath } from './setting-names.ts';
 
 /**
  * Path and text of every file that is generated from the checks and the tables: the settings and the tools in package.json, the
@@ -36,6 +37,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
 		['l10n/checks.zh-cn.md', await checksPage(checks, chinese())],
 		['docs/causes.md', await pretty(causesPage(causes, readCauseSources()), 'docs/causes.md')],
 		['docs/cli.md', cliPage()],
+		[settingNamesPath, settingNames()],
 		['schemas/etcd.json', await schemaText('schemas/etcd.json', etcdSchema({ strict: false }))],
 		['schemas/kubeadm.json', await schemaText('schemas/kubeadm.json', kubeadmSchema({ strict: false }))],
 	]);

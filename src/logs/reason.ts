@@ -12,6 +12,8 @@ import { unknownContainer } from './programs.ts';
 import { explainPull } from './pull-reasons.ts';
 import { explanationsOf, type ExplainingRule } from './rules/lookup.ts';
 import type { LogRule, Target } from './rules/rule.ts';
+import { adviseOnUnknownName } from '../procedures/setting-remedies.ts';
+import { findMeantName } from './meant-name.ts';
 
 /** Why a program fails, according to its log. */
 export interface LogReason {
@@ -130,9 +132,10 @@ function reasonOfRule(
 	// A group of an alternative that did not match is undefined.
 	const groups = [...found.slice(1), ...other.slice(1)].filter(Boolean).map(value => wholeMessage(value));
 	const values = [name, ...groups, '', ''];
+	const advice = adviseOnName(rule, found, writer);
 	const meaning = {
 		...fillReason(rule, values),
-		remedy: fillRemedy([rule], values),
+		remedy: advice === undefined ? fillRemedy([rule], values) : () => advice,
 		remedyOnHost: rule.onHost && fillRemedy(rule.onHost, values),
 		layer: rule.layer === 'workloads' && isAboutControlPlanePod(found.input) ? 'setup' : rule.layer,
 		isSymptom: rule.kind !== undefined,
@@ -149,6 +152,16 @@ function reasonOfRule(
 		value: found.groups?.['value'],
 		path: found.groups?.['path'] ?? other.groups?.['path'] ?? pathIn(found.input),
 	};
+}
+
+function adviseOnName({ unknownName }: ExplainingRule, found: RegExpExecArray, writer: Writer): string | undefined {
+	if (unknownName === undefined) {
+		return undefined;
+	}
+	const [name = ''] = (found.groups?.['flag'] ?? found.groups?.['value'] ?? found[1] ?? '').split(/[=\s]/);
+	const meant = findMeantName(writer.program, unknownName, name);
+	// The remedy for a value removes nothing.
+	return unknownName === 'value' && meant === undefined ? undefined : adviseOnUnknownName(wholeMessage(name), meant);
 }
 
 /** If the error that a rule quotes is a fault of the host, the setting that the rule blames is not the cause. */

@@ -11,6 +11,8 @@ import { findDifferences, isChanged, isKeyQuoted, isValueQuoted } from './differ
 import type { LeadSource, Part } from './lead-source.ts';
 import { toDifferenceItem } from './lead-words.ts';
 import { findTrouble, type Trouble } from './trouble.ts';
+import { isSecuritySetting } from '../../model/security-settings.ts';
+import { findMeantName } from '../../logs/meant-name.ts';
 
 /** The settings that can lead to each kind of error, if the error names none. */
 const topics: readonly { readonly error: RegExp; readonly setting: RegExp }[] = [
@@ -156,7 +158,12 @@ function describeCorrection(
 	if (expected !== undefined && expected === whole.expected?.value && !/ (?:subject|issuer)$/.test(setting)) {
 		return t('Unless the difference is intended, set {0} of {1} to {2}.', setting, where, expected);
 	}
-	return value !== undefined && expected === undefined
+	const isExtra = value !== undefined && expected === undefined;
+	const meant = isExtra && setting.startsWith('--') ? findMeantName(component ?? '', 'flag', setting) : undefined;
+	if (meant !== undefined && !setting.startsWith('--experimental-')) {
+		return t('Rename {0} of {1} to {2}.', setting, where, meant);
+	}
+	return isExtra && !isSecuritySetting(setting)
 		? t('Unless the difference is intended, correct or remove {0} of {1}.', setting, where)
 		: t('Find out why {0} of {1} differs. Keep a copy before you correct it.', setting, where);
 }

@@ -206,7 +206,7 @@ export function problemAt(
 		readonly part?: 'key' | 'value';
 		readonly severity?: Severity;
 		readonly fix?: Fix | undefined;
-		readonly remedy?: string;
+		readonly remedy?: string | undefined;
 	} = {},
 ): Problem {
 	const { part = 'value', severity, fix, remedy } = more;

@@ -18,7 +18,7 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 	const base = { id: 'kubelet/probe-refused', layer: 'setup', line } as const;
 	if (status === 401 && booleanFlag(flags, 'anonymous-auth') === false) {
 		const fix = t(
-			'Remove anonymous-auth. To allow anonymous requests for health checks only, use an AuthenticationConfiguration with conditions (Kubernetes 1.31 and newer).',
+			'Let anonymous requests reach only the health checks: replace --anonymous-auth=false with an AuthenticationConfiguration whose anonymous.conditions list /livez, /readyz and /healthz. Before Kubernetes 1.32, keep the flag and use tcpSocket probes.',
 		);
 		const because = t(
 			'--anonymous-auth is false: the probes of the kubelet get status 401, so it restarts {0}',
@@ -36,7 +36,7 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 	).find(each => each in flags);
 	const fix =
 		status === 401
-			? t('Allow anonymous requests to /livez, /readyz and /healthz.')
+			? t('Allow anonymous requests only to /livez, /readyz and /healthz.')
 			: t('Check that the probes use /livez, /readyz or /healthz, and that anonymous users may read these paths.');
 	const because = t('{0} refuses the probes of the kubelet with status {1}', component, status);
 	return { ...base, because, flag, path: 'httpGet:', steps: () => [manual(fix)] };

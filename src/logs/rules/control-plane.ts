@@ -34,7 +34,8 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			id: 'api-server-admission-plugin',
 			pattern: /plugin "(\w+)" is unknown/,
 			because: '{0} has no admission plugin {1}',
-			remedy: remedies.wrongArgument,
+			unknownName: 'value',
+			remedy: remedies.wrongValue,
 		},
 		{
 			id: 'api-server-encryption-config',

@@ -41,7 +41,7 @@ export const etcdVersionTopics = [
 	{
 		id: 'log/flags-deprecated',
 		title: 'Flags are deprecated or ignored',
-		remedy: 'Rename or remove the flags before the next upgrade.',
+		remedy: 'Replace the flags before the next upgrade. `quorum lint FILE` shows their new names.',
 		severity: 'info',
 	},
 ] as const satisfies readonly Topic[];

@@ -22,7 +22,7 @@ const oomKill: Counting = { topic: 'out-of-memory', name: 'killed by the OOM kil
 const valueRefused: Explanation = {
 	id: 'invalid-flag-value',
 	because: '{0} does not accept the value {1} of {2}',
-	remedy: remedies.wrongArgument,
+	remedy: remedies.wrongValue,
 };
 
 const outOfMemory: Explanation = {
@@ -51,6 +51,7 @@ export const programRules: readonly LogRule[] = [
 				id: 'unknown-flag',
 				pattern: /flag: (?:'.' in )?(?<flag>-[\w-]+)/,
 				because: '{0} has no flag {1}',
+				unknownName: 'flag',
 				remedy: remedies.wrongArgument,
 			},
 		],
@@ -65,12 +66,14 @@ export const programRules: readonly LogRule[] = [
 				components: ['etcd'],
 				needsComponent: true,
 				because: '{0} does not start: etcd has no flag "{1}"',
+				unknownName: 'flag',
 				remedy: 'Correct or remove the flag in the configuration of {0}.',
 			},
 			{
 				id: 'undefined-flag',
 				pattern: /defined: (?<flag>-.*)/,
 				because: '{0} has no flag {1}',
+				unknownName: 'flag',
 				remedy: remedies.wrongArgument,
 			},
 		],
@@ -80,6 +83,7 @@ export const programRules: readonly LogRule[] = [
 		id: 'unknown-feature-gate',
 		pattern: /unrecognized feature[ -]gate(?: key)?: (\w+)/,
 		because: '{0} has no feature gate {1}',
+		unknownName: 'gate',
 		remedy: remedies.wrongArgument,
 	},
 	{

@@ -24,6 +24,8 @@ const everywhere = sentences({
 	slowDatastore:
 		'Check the latency of the disk with state.db, or of the external database. `quorum diagnose` as root on the server shows whether state.db or its WAL has grown.',
 	arguments: 'Correct the argument. A flag that worked before may be removed in this version.',
+	wrongValue:
+		'Correct it. This version may no longer support it. `quorum lint FILE` shows the line of the configuration file.',
 	wrongArgument:
 		'Correct or remove it. It may be removed in this version. `quorum lint FILE` shows the line of the configuration file.',
 	correctFile: 'Correct the file. `quorum lint FILE` shows the line.',

@@ -3,6 +3,7 @@ import type { Layer } from '../../model/layer.ts';
 import type { KnownLine } from '../tally/line-reader.ts';
 import type { Remedy } from '../../procedures/remedy.ts';
 import type { LogTopic } from './topics.ts';
+import type { NameKind } from '../meant-name.ts';
 
 /** What an operation was aimed at. */
 export type Target = 'etcd' | 'etcd-peer' | 'api-server' | 'kubelet' | 'runtime' | 'registry' | 'webhook' | 'file';
@@ -63,6 +64,11 @@ export interface Explanation {
 	readonly because: string;
 	/** Has the same placeholders. */
 	readonly remedy: Remedy;
+	/**
+	 * The group `flag` or `value`, or else the first one, is a name of this kind that the program does not know. `remedy` is
+	 * then only for a name without a near match that does not affect security.
+	 */
+	readonly unknownName?: NameKind;
 	/** Replaces a remedy that names `quorum diagnose` if the host was read. Empty: only its log is left. */
 	readonly onHost?: readonly { readonly remedy: Remedy }[];
 	readonly target?: Target;

@@ -9,7 +9,7 @@ export const settingRules: readonly LogRule[] = [
 			/(?<![\w-])(?:--)?(?<flag>[a-z]{1,30}(?:-[a-z]{1,30}){1,6}) ("[^"]{0,200}") (?:is|was) (?:not (?:a valid|valid|supported)|invalid|unknown|specified more than once)/,
 		counts: 'if-fatal',
 		because: '{0} does not accept the value {2} of --{1}',
-		remedy: remedies.wrongArgument,
+		remedy: remedies.wrongValue,
 	},
 	{
 		id: 'setting-name-unknown',
@@ -17,7 +17,8 @@ export const settingRules: readonly LogRule[] = [
 			/\b(?:[Uu]nknown|[Uu]nsupported|[Uu]nrecognized) ((?:[a-z]{1,20} ){0,2}(?:plugin|mode|provider|driver|backend|policy|controller|field|format)):? "?(?<value>[\w./-]{1,100}(?:\[\d+\][\w.]{1,100}){0,5})"?(?![\w ./-])/,
 		counts: 'if-fatal',
 		because: '{0} does not know the {1} {2}',
-		remedy: remedies.wrongArgument,
+		unknownName: 'value',
+		remedy: remedies.wrongValue,
 	},
 	{
 		id: 'setting-refused',
@@ -36,7 +37,8 @@ export const settingRules: readonly LogRule[] = [
 		pattern,
 		counts: 'if-fatal',
 		because: '{0} does not accept the value {1} in its configuration',
-		remedy: remedies.wrongArgument,
+		unknownName: 'value',
+		remedy: remedies.wrongValue,
 	})),
 	{
 		id: 'setting-version-unknown',

@@ -11,7 +11,7 @@ export default configCheck({
 	id: 'config/apiserver-anonymous-probes',
 	title: 'API server rejects the probes of the kubelet',
 	remedy:
-		'Remove anonymous-auth. To allow anonymous requests for health checks only, use an AuthenticationConfiguration with conditions (Kubernetes 1.31 and newer).',
+		'Let anonymous requests reach only the health checks: replace --anonymous-auth=false with an AuthenticationConfiguration whose anonymous.conditions list /livez, /readyz and /healthz. Before Kubernetes 1.32, keep the flag and use tcpSocket probes.',
 	// Source: kubeadm issue 3174.
 	severity: 'warning',
 	kinds: ['static-pod', 'kubeadm/ClusterConfiguration'],

@@ -10,6 +10,7 @@ import { hasGate, kubernetesGate, kubernetesGateNames, stageOf } from '../../sch
 import { isQuoted, valueOfField, type Setting } from '../../schema/settings.ts';
 import { asRemoved, asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
 import { goBoolean } from '../../../base/formats/go-values.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** A component does not start with an unknown feature gate, or if a locked gate is changed. */
 export default configCheck({
@@ -69,7 +70,7 @@ function gatesIn({ site, text = '' }: Setting): Gate[] {
 function problemOf({ gate, value, site, part }: Gate, component: Component): Problem | undefined {
 	const minor = minorVersionOf(component);
 	const gap = gapOf(component);
-	const at = (message: string) => problemAt(site, message, { part });
+	const at = (message: string, remedy?: string) => problemAt(site, message, { part, remedy });
 	const known = kubernetesGate(gate);
 	if (!known) {
 		const meant = nearest(
@@ -80,7 +81,7 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 			meant === undefined
 				? t('Kubernetes has no feature gate "{0}".', gate)
 				: t('Kubernetes has no feature gate "{0}". Did you mean "{1}"?', gate, meant);
-		return asUnknown(at(message), gap, isTypo(gate, meant));
+		return asUnknown(at(message, adviseOnUnknownName(gate, meant)), gap, isTypo(gate, meant));
 	}
 	const { removed, stages, components } = known;
 	const removal =
@@ -99,7 +100,7 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 		return asUnknown(at(t('{0} has no feature gate "{1}".', component.name, gate)), gap);
 	}
 	if (goBoolean(value) === undefined) {
-		return at(t('The feature gate "{0}" must be true or false.', gate));
+		return at(t('The feature gate "{0}" must be true or false.', gate), t('Use one of: {0}.', 'true, false'));
 	}
 	if (minor === undefined) {
 		return removal;
@@ -107,7 +108,8 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 	const stage = stageOf(known, minor);
 	if (!stage) {
 		const first = `1.${stages?.[0]?.[0] ?? minor + 1}`;
-		return asUnknown(at(t('The feature gate "{0}" does not exist before Kubernetes {1}.', gate, first)), gap);
+		const message = t('The feature gate "{0}" does not exist before Kubernetes {1}.', gate, first);
+		return asUnknown(at(message, adviseOnUnknownName(gate, undefined)), gap);
 	}
 	const [, , isOn, isLocked] = stage;
 	return isLocked && goBoolean(value) !== Boolean(isOn)

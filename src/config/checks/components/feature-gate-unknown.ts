@@ -5,6 +5,8 @@ import { t } from '../../../base/localize.ts';
 import { kubeadmGates } from '../../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../../schema/targets.ts';
 import { asRemoved, asUnknown, isTypo, schemaGapOf } from '../../schema/coverage.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
+import { isSecuritySetting } from '../../../model/security-settings.ts';
 
 /** kubeadm rejects unknown feature gates, including those that were removed in the last release. */
 export default configCheck({
@@ -28,16 +30,15 @@ export default configCheck({
 		for (const site of gates.filter(({ path }) => !isKnown(String(path[1])))) {
 			const name = String(site.path[1]);
 			const meant = nearest(name, Object.keys(kubeadmGates).filter(isKnown));
-			const fix =
-				meant === undefined
-					? deleteFix(t('Remove the feature gate'), site)
-					: renameFix(t('Rename to "{0}"', meant), site, meant);
+			const removal = isSecuritySetting(name) ? undefined : deleteFix(t('Remove the feature gate'), site);
+			const fix = meant === undefined ? removal : renameFix(t('Rename to "{0}"', meant), site, meant);
 			const problem = problemAt(
 				site,
 				t('kubeadm {0} has no feature gate "{1}".', `${version.major}.${version.minor}`, name),
 				{
 					part: 'key',
 					fix,
+					remedy: adviseOnUnknownName(name, meant),
 				},
 			);
 			const removed = Object.hasOwn(kubeadmGates, name) ? kubeadmGates[name]?.[1] : undefined;

@@ -3,7 +3,7 @@ import { problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
 import { componentKinds, componentsOf, minorVersionOf } from '../../schema/components.ts';
 import { isIn, kubernetesFlag, newestMinor, oldestMinor } from '../../schema/flags/kubernetes-flags.ts';
-import { removeSetting } from '../../schema/fixes/setting-fix.ts';
+import { adviseOnRemovedFlag } from '../../schema/fixes/removed-flag.ts';
 
 /** The component works until a release removes the flag. After that, it does not start. */
 export default configCheck({
@@ -38,7 +38,7 @@ export default configCheck({
 							);
 				yield problemAt(setting.nameSite, message, {
 					part: setting.namePart,
-					...(last !== undefined && { severity: 'warning', fix: removeSetting(t('Remove the flag'), setting) }),
+					...(last !== undefined && { severity: 'warning', ...adviseOnRemovedFlag(component, setting) }),
 				});
 			}
 		}

@@ -8,7 +8,7 @@ import { componentKinds, componentsOf, etcdKinds } from '../../schema/components
 import { findBothNames } from '../../schema/etcd/etcd-renames.ts';
 import { problemAtSettings } from '../../schema/setting-problem.ts';
 import { typeOfFlag } from '../../schema/flags/kubernetes-flags.ts';
-import { removeSetting } from '../../schema/fixes/setting-fix.ts';
+import { removeRedundant, removeSetting } from '../../schema/fixes/setting-fix.ts';
 import type { Component, Setting } from '../../schema/settings.ts';
 
 /** Flags that can be repeated; their values are combined. */
@@ -48,12 +48,12 @@ export default configCheck({
 					const message = isRejected
 						? t('"{0}" is already defined above.', flag)
 						: t('"{0}" is already set above. {1} uses the last value.', flag, name);
+					const isSame = isReplaced(earlier, setting, component);
+					const remove = isSame || earlier.text === setting.text ? removeRedundant : removeSetting;
 					yield problemAt(nameSite, message, {
 						part: namePart,
-						fix: automaticIfSame(
-							isReplaced(earlier, setting, component),
-							removeSetting(t('Remove the earlier "{0}"', flag), earlier),
-						),
+						fix: automaticIfSame(isSame, remove(t('Remove the earlier "{0}"', flag), earlier)),
+						...(adding.has(typeOfFlag(name, flag) ?? '') && { remedy: t('Put the values of both into one argument.') }),
 						...(isRejected && { severity: 'error' }),
 					});
 				}
@@ -66,7 +66,7 @@ export default configCheck({
 		for (const { old, heir, name } of findBothNames(root, around)) {
 			const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', old.flag, name);
 			const problem = problemAtSettings([old, heir], message);
-			const fix = removeSetting(t('Remove the old name'), old);
+			const fix = (old.text === heir.text ? removeRedundant : removeSetting)(t('Remove the old name'), old);
 			if (problem) {
 				yield {
 					...problem,

@@ -13,15 +13,17 @@ import {
 	kubernetesFlagNames,
 	oldestMinor,
 } from '../../schema/flags/kubernetes-flags.ts';
-import { flagFix, removeSetting } from '../../schema/fixes/setting-fix.ts';
+import { flagFix } from '../../schema/fixes/setting-fix.ts';
 import type { Setting } from '../../schema/settings.ts';
 import { asRemoved, asUnknown, gapOf, isOnlyMeaning, isTypo } from '../../schema/coverage.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
+import { adviseOnRemovedFlag } from '../../schema/fixes/removed-flag.ts';
 
 /** A component does not start with an unknown flag. Often, an upgrade has removed the flag. */
 export default configCheck({
 	id: 'config/flag-unknown',
 	title: 'Unknown flag of a Kubernetes component',
-	remedy: 'Remove the flag, or correct its name.',
+	remedy: 'Use the flag that this version has for it. Remove it only if there is none.',
 	// Source: the flags that each component defines in its release.
 	severity: 'error',
 	kinds: componentKinds,
@@ -51,6 +53,7 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 			setting,
 			t('{0} requires two dashes: "--{1}".', component.name, flag),
 			known && flagFix(t('Use "{0}"', `--${flag}`), component, { ...setting, written: `--${flag}` }, flag),
+			t('Use "{0}".', `--${flag}`),
 		);
 		const gap = gapOf(component);
 		return gap?.kind === 'fork' ? asUnknown(problem, gap) : problem;
@@ -59,16 +62,17 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 		const { first = oldestMinor, last = Infinity } = known;
 		if (last < (minor ?? Infinity)) {
 			const message = t('"{0}" was removed in Kubernetes {1}.', flag, `1.${last + 1}`);
-			return asRemoved(
-				problemAtName(setting, message, removeSetting(t('Remove the flag'), setting)),
-				gapOf(component),
-				flag,
-				last + 1,
-			);
+			const { fix, remedy } = adviseOnRemovedFlag(component, setting);
+			return asRemoved(problemAtName(setting, message, fix, remedy), gapOf(component), flag, last + 1);
 		}
 		return minor !== undefined && !isIn(known, minor)
 			? asUnknown(
-					problemAtName(setting, t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`)),
+					problemAtName(
+						setting,
+						t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`),
+						undefined,
+						adviseOnUnknownName(flag, undefined),
+					),
 					gapOf(component),
 				)
 			: undefined;
@@ -89,9 +93,11 @@ function describeUnknownFlag(component: Component, setting: Setting): Problem | 
 	if (isExtended && meant === undefined) {
 		return undefined;
 	}
+	const dashes = /^-*/.exec(setting.written)?.[0] ?? '';
+	const remedy = adviseOnUnknownName(setting.written, meant && dashes + meant);
 	const problem =
 		meant === undefined
-			? problemAtName(setting, t('{0} has no flag "{1}".', component.name, flag))
+			? problemAtName(setting, t('{0} has no flag "{1}".', component.name, flag), undefined, remedy)
 			: problemAtName(
 					setting,
 					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
@@ -100,10 +106,11 @@ function describeUnknownFlag(component: Component, setting: Setting): Problem | 
 						flagFix(t('Rename to "{0}"', meant), component, setting, meant),
 						component.name,
 					),
+					remedy,
 				);
 	return asUnknown(problem, gapOf(component), isTypo(flag, meant));
 }
 
-function problemAtName(setting: Setting, message: string, fix?: Fix): Problem {
-	return problemAt(setting.nameSite, message, { part: setting.namePart, fix });
+function problemAtName(setting: Setting, message: string, fix: Fix | undefined, remedy: string | undefined): Problem {
+	return problemAt(setting.nameSite, message, { part: setting.namePart, fix, remedy });
 }

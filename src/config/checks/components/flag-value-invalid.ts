@@ -17,6 +17,7 @@ import { flagFix } from '../../schema/fixes/setting-fix.ts';
 import { isQuoted, type Setting } from '../../schema/settings.ts';
 import { asRemoved, asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
 import { typeProblem } from '../../schema/flags/value-types.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** A component does not start if it cannot parse a value. */
 export default configCheck({
@@ -124,9 +125,11 @@ function describeUnknownItem(
 		whole === undefined || setting.isField
 			? undefined
 			: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
+	const advisable = allowed.filter(value => value !== '' && value !== 'AlwaysAllow');
+	const choices = allowed.length <= maxListed ? t('Use one of: {0}.', advisable.join(', ')) : undefined;
 	const found = problemAt(setting.site, message, {
 		fix,
-		...(allowed.length <= maxListed && { remedy: t('Use one of: {0}.', allowed.filter(Boolean).join(', ')) }),
+		remedy: meant === undefined ? choices : adviseOnUnknownName(item, meant),
 	});
 	// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
 	const isStable = setting.isField && gap?.kind === 'unversioned';

@@ -5,6 +5,7 @@ import { parseVersion } from '../../../base/version.ts';
 import { componentsOf } from '../../schema/components.ts';
 import { deniedByTalos, deniedSinceTalos14, settingsOfK3s } from '../../schema/flags/distribution-flags.ts';
 import { removeSetting } from '../../schema/fixes/setting-fix.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** Talos does not start a component with such an argument. In K3s, it changes only one of several components. */
 export default configCheck({
@@ -26,6 +27,7 @@ export default configCheck({
 					const problem = problemAt(nameSite, t('Talos sets "{0}" itself.', flag), {
 						part: namePart,
 						fix: removeSetting(t('Remove the argument'), setting),
+						remedy: adviseOnUnknownName(flag, undefined),
 					});
 					yield name === 'etcd' ? { ...problem, formerCheck: 'config/talos-etcd-invalid' } : problem;
 				} else if (!isTalos && name === 'etcd' && flag === 'listen-peer-urls' && setting.text?.includes('https:')) {

@@ -6,6 +6,7 @@ import { k3sEtcdSettings, k3sSettings } from '../../schema/k3s-settings.ts';
 import { rancherWordsOf } from '../../schema/read-processes.ts';
 import { commandOf } from '../../schema/settings.ts';
 import type { Outcome } from '../../../model/finding.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** K3s and RKE2 convert every key to a flag, and ignore unknown ones with a warning in the log. */
 export default configCheck({
@@ -33,7 +34,7 @@ export default configCheck({
 						? t('K3s has no setting "{0}".', name)
 						: t('K3s has no setting "{0}". Did you mean "{1}"?', name, meant);
 				const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
-				yield problemAt(entry, message, { part: 'key', fix });
+				yield problemAt(entry, message, { part: 'key', fix, remedy: meant && adviseOnUnknownName(name, meant) });
 			}
 		}
 	},

@@ -6,6 +6,7 @@ import type { ConfigNode } from '../../../model/facts.ts';
 import type { Outcome, Problem, Severity } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
+import { isSecuritySetting } from '../../../model/security-settings.ts';
 
 /** Strict parsers reject duplicate keys. Others use only one of them, usually the last. */
 export default configCheck({
@@ -98,7 +99,8 @@ function duplicateProblem(earlier: Site, entry: Site & { readonly key: string },
 	const message = isReplaced
 		? t('"{0}" is already defined above. The last value is in effect.', key)
 		: t('"{0}" is already defined above.', key);
-	const isRemovable = earlier.node.kind === 'scalar' && !isAppended;
+	const mayLowerSecurity = !isReplaced && !isEqual && isSecuritySetting(earlier.path.join('.'));
+	const isRemovable = earlier.node.kind === 'scalar' && !isAppended && !mayLowerSecurity;
 	const fix = isRemovable ? deleteFix(t('Remove the earlier "{0}"', key), earlier) : undefined;
 	return problemAt(entry, message, { part: 'key', severity, fix: automaticIfSame(isReplaced || isEqual, fix) });
 }

@@ -12,6 +12,7 @@ import { findMisplacement } from '../../schema/misplaced-field.ts';
 import { findOwner, moveToOwner, nameSection } from '../../schema/owning-kind.ts';
 import { unknownFieldsOf, type UnknownField } from '../../schema/unknown-fields.ts';
 import { asUnknown, isTypo, schemaGapOf, unversioned, type Gap } from '../../schema/coverage.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /**
  * Cluster API adds fields in every release, and these tables can be older. The API server ignores unknown fields in an
@@ -74,7 +75,7 @@ function findGap(kind: string, around: Surroundings): Gap | undefined {
 interface Explanation {
 	readonly message: string;
 	readonly fix?: Fix | undefined;
-	readonly remedy?: string;
+	readonly remedy?: string | undefined;
 	readonly following?: readonly string[];
 	/** Another kind has the field, so it is not one of a newer release. */
 	readonly isKnownName?: boolean;
@@ -100,6 +101,7 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 	const renamed = meant !== undefined && {
 		message: t('Unknown field "{0}". Did you mean "{1}"?', name, meant),
 		fix: isTaken ? undefined : renameFix(t('Rename to "{0}"', meant), site, meant),
+		remedy: isTaken ? undefined : adviseOnUnknownName(name, meant),
 		isMistyped: isTypo(name, meant),
 	};
 	if (renamed && !isTaken && (renamed.isMistyped || (longer.length > 0 && name.length > 5))) {

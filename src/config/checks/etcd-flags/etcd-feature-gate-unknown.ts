@@ -9,6 +9,7 @@ import { flagFix } from '../../schema/fixes/setting-fix.ts';
 import { asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
 import { switchOf } from '../../analysis/go-scalar.ts';
 import { goBoolean } from '../../../base/formats/go-values.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** etcd does not start with an unknown feature gate. */
 export default configCheck({
@@ -41,7 +42,8 @@ export default configCheck({
 						whole === undefined || process.origin === 'etcd-config'
 							? undefined
 							: flagFix(t('Use "{0}"', whole), process, setting, setting.flag, whole);
-					const problem = problemAt(setting.site, t('etcd has no feature gate "{0}".', gate), { fix });
+					const remedy = adviseOnUnknownName(gate, meant);
+					const problem = problemAt(setting.site, t('etcd has no feature gate "{0}".', gate), { fix, remedy });
 					const gap = gapOf(process);
 					// The table has all releases with feature gates.
 					yield asUnknown(problem, gap?.kind === 'unversioned' ? undefined : gap, isTypo(gate, meant));

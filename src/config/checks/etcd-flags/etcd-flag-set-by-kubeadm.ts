@@ -9,6 +9,7 @@ import { unknown } from '../../kubeadm/value.ts';
 import { settingOf } from '../../schema/components.ts';
 import { findUnmountedPaths } from '../../schema/etcd/etcd-mounts.ts';
 import { findMemberListProblems } from '../../schema/etcd/initial-cluster.ts';
+import { isSecuritySetting } from '../../../model/security-settings.ts';
 
 const own = new Set([
 	'name',
@@ -50,6 +51,9 @@ export default configCheck({
 				if (own.has(flag) && !isSameOnAll(defaults[flag], text) && !marked.includes(site.path.join())) {
 					yield problemAt(nameSite, t('kubeadm sets "{0}" itself, with a different value for each member.', flag), {
 						part: namePart,
+						...(isSecuritySetting(flag) && {
+							remedy: t('Put your file at the path that kubeadm uses, on each node, and set that path here.'),
+						}),
 					});
 				}
 			}

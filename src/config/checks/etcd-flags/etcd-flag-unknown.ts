@@ -12,6 +12,7 @@ import { type Component, etcdProcessesOf, flagKinds, settingOf } from '../../sch
 import { flagFix, removeSetting } from '../../schema/fixes/setting-fix.ts';
 import type { Setting } from '../../schema/settings.ts';
 import { asUnknown, gapOf, isOnlyMeaning, isTypo } from '../../schema/coverage.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** etcd does not start with an unknown flag: the pod restarts in a loop, now or after the next upgrade. */
 export default configCheck({
@@ -29,7 +30,13 @@ export default configCheck({
 				// Other checks report malformed names and unknown variables.
 				if (!isVariable && /^[a-z0-9][a-z0-9-]*$/i.test(flag) && isUnknown(flag, process.version)) {
 					const message = messageOf(flag, process.version);
-					const problem = problemAt(nameSite, message, { part: namePart, fix: fixOf(process, setting) });
+					const meant = findMeant(process, flag);
+					const dashes = /^-*/.exec(setting.written)?.[0] ?? '';
+					const problem = problemAt(nameSite, message, {
+						part: namePart,
+						fix: fixOf(process, setting, meant),
+						remedy: adviseOnUnknownName(setting.written, meant && dashes + meant),
+					});
 					yield asUnknown(problem, gapOf(process), isTypo(flag, nearest(flag, etcdFlagNames)));
 				}
 			}
@@ -53,18 +60,25 @@ const unsetFlagsOf = memoize((process: Component) =>
 	etcdFlagNames.filter(name => !settingOf(process, name) && !isUnknown(name, process.version)),
 );
 
-function fixOf(process: Component, setting: Setting): Fix | undefined {
+function replacementOf(flag: string): string | undefined {
+	return etcdFlag(flag)?.replacement?.replace(/^--/, '');
+}
+
+/** The flag that is not set yet, and has replaced this one or is spelled almost like it. */
+function findMeant(process: Component, flag: string): string | undefined {
+	const free = gateOf(flag) === undefined ? unsetFlagsOf(process) : [];
+	const renamed = [replacementOf(flag) ?? '', `experimental-${flag}`, flag.replace(/^experimental-/, '')];
+	return renamed.find(name => free.includes(name)) ?? (etcdFlag(flag) ? undefined : nearest(flag, free));
+}
+
+function fixOf(process: Component, setting: Setting, meant: string | undefined): Fix | undefined {
 	const { flag } = setting;
-	const replacement = etcdFlag(flag)?.replacement?.replace(/^--/, '');
 	if (gateOf(flag) !== undefined) {
 		return automaticIfOnly(isPlainRename(process, setting), gateFix(process, setting), 'etcd');
 	}
-	const free = unsetFlagsOf(process);
-	const renamed = [replacement ?? '', `experimental-${flag}`, flag.replace(/^experimental-/, '')];
-	const meant = renamed.find(name => free.includes(name)) ?? (etcdFlag(flag) ? undefined : nearest(flag, free));
 	if (meant !== undefined) {
 		const isOnly = etcdFlag(flag)
-			? meant === replacement && isPlainRename(process, setting)
+			? meant === replacementOf(flag) && isPlainRename(process, setting)
 			: isOnlyMeaning(flag, meant, etcdFlagNames, process);
 		// K3s and RKE2 write these flags to etcd's configuration file. etcd ignores an unknown key there, and runs.
 		const isRefused = process.root.document.kind !== 'k3s';

@@ -9,6 +9,7 @@ import { etcdFlag, newerEtcd } from '../../schema/etcd/etcd-flags.ts';
 import { gateFix, gateOf } from '../../schema/etcd/etcd-gates.ts';
 import { type Component, etcdProcessesOf } from '../../schema/components.ts';
 import { asUnknown, gapOf, isTypo, type Gap } from '../../schema/coverage.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** etcd silently ignores an unknown key and uses the default. */
 export default configCheck({
@@ -59,9 +60,10 @@ function* judge(
 				? t('etcd has no key "{0}" here.', entry.key)
 				: t('etcd has no key "{0}" here. Did you mean "{1}"?', entry.key, meant);
 		const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
+		const remedy = adviseOnUnknownName(entry.key, meant);
 		// The name of a flag is not a key in any release.
 		const isMistaken = meant === bare || etcdFlag(entry.key) !== undefined || isTypo(bare, meant);
-		yield asUnknown(problemAt(entry, message, { part: 'key', fix }), gap, isMistaken);
+		yield asUnknown(problemAt(entry, message, { part: 'key', fix, remedy }), gap, isMistaken);
 	}
 }
 

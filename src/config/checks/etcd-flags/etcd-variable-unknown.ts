@@ -5,6 +5,7 @@ import { t } from '../../../base/localize.ts';
 import { etcdFlag, etcdFlagNames, flagStatus } from '../../schema/etcd/etcd-flags.ts';
 import { type Component, etcdProcessesOf } from '../../schema/components.ts';
 import { flagFix, variableOf } from '../../schema/fixes/setting-fix.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** Variables of scripts around etcd, which are often in the same file. */
 const others = new Set(['home', 'user', 'group', 'root-password', 'unsupported-arch', 'image', 'opts', 'args']);
@@ -32,7 +33,8 @@ export default configCheck({
 							: t('etcd has no environment variable "{0}". Did you mean "{1}"?', written, variableOf(meant));
 					const fix =
 						meant === undefined ? undefined : flagFix(t('Rename to "{0}"', variableOf(meant)), process, setting, meant);
-					yield problemAt(nameSite, message, { part: namePart, fix });
+					const remedy = meant && adviseOnUnknownName(written, variableOf(meant));
+					yield problemAt(nameSite, message, { part: namePart, fix, remedy });
 				}
 			}
 		}

@@ -40,7 +40,9 @@ function* judgeLists(component: Component): Generator<Problem> {
 	}
 	const tokens = holds(component, 'enable-bootstrap-token-auth=false');
 	if (tokens) {
-		yield problemAt(tokens.site, t('Without this authentication, nodes cannot join with a token.'));
+		yield problemAt(tokens.site, t('Without this authentication, nodes cannot join with a token.'), {
+			remedy: t('Set it to true if nodes join with a token. Otherwise, join them with a discovery file.'),
+		});
 	}
 	const controllers = settingOf(component, 'controllers');
 	const signer = ['bootstrapsigner', 'bootstrap-signer-controller'];

@@ -2,7 +2,7 @@ import type { Fix } from '../../../model/fix.ts';
 import { t } from '../../../base/localize.ts';
 import { etcdFlag, flagStatus } from './etcd-flags.ts';
 import { type Component, settingOf } from '../components.ts';
-import { flagFix, removeSetting } from '../fixes/setting-fix.ts';
+import { flagFix, removeRedundant } from '../fixes/setting-fix.ts';
 import type { Setting } from '../settings.ts';
 import { switchOf } from '../../analysis/go-scalar.ts';
 
@@ -29,7 +29,7 @@ function mergeFix(title: string, process: Component, setting: Setting, list: Set
 	const pairs = (list.text ?? '').split(',').filter(pair => pair.trim() !== '');
 	const [gate] = own.split('=');
 	const existing = pairs.findLast(pair => pair.split('=')[0]?.trim() === gate);
-	const removal = removeSetting(title, setting);
+	const removal = removeRedundant(title, setting);
 	if (!removal || list.text === undefined || list.nameSite.occurrence !== undefined) {
 		return undefined;
 	}

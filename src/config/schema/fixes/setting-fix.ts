@@ -1,9 +1,15 @@
 import type { Fix } from '../../../model/fix.ts';
 import type { Site } from '../../analysis/config-tree.ts';
 import type { Setting } from '../settings.ts';
+import { isSecuritySetting } from '../../../model/security-settings.ts';
 
-/** Removes a setting, unless its value is a separate word, it is in a script, or kubeadm sets it. */
-export function removeSetting(title: string, { whole, isApart, isInScript, source }: Setting): Fix | undefined {
+/** Removes a setting, unless the component can be less secure without it. */
+export function removeSetting(title: string, setting: Setting): Fix | undefined {
+	return isSecuritySetting(setting.flag) ? undefined : removeRedundant(title, setting);
+}
+
+/** Removes a setting that another one stands for, unless its value is a separate word, it is in a script, or kubeadm sets it. */
+export function removeRedundant(title: string, { whole, isApart, isInScript, source }: Setting): Fix | undefined {
 	if (isApart || isInScript || source) {
 		return undefined;
 	}

@@ -21,6 +21,7 @@ import { findFlagOrField } from '../rule-fields.ts';
 import { problemAtSettings } from '../setting-problem.ts';
 import type { Setting } from '../settings.ts';
 import { readTerms, type RuleTerms } from './rule-terms.ts';
+import { isSecuritySetting } from '../../../model/security-settings.ts';
 
 /** By the kind of the rule. */
 const finders = new Map<string, (terms: RuleTerms) => Problem | undefined>([
@@ -130,7 +131,7 @@ function findDisabledGate({ component, first, second, one, name, at }: RuleTerms
 		? at(
 				[one],
 				t('"{0}" requires the feature gate "{1}".', name(first), second),
-				t('Enable the feature gate, or remove the setting.'),
+				isSecuritySetting(first) ? t('Enable the feature gate.') : t('Enable the feature gate, or remove the setting.'),
 			)
 		: undefined;
 }

@@ -6,6 +6,7 @@ import { seenPods } from '../../analysis/seen-pods.ts';
 import { t } from '../../../base/localize.ts';
 import { isMaskedByCollector } from '../../../base/masks.ts';
 import { inManifest } from '../../../procedures/node-remedies.ts';
+import { isSecuritySetting } from '../../../model/security-settings.ts';
 
 /** With different versions or flags, the result of a request depends on the node that handles it. */
 export default check({
@@ -38,12 +39,19 @@ export default check({
 						message: t('--{0} of {1} differs between nodes: {2}.', flag, component, wordsOf(values)),
 						subject: { kind: 'cluster' },
 						anchor: flagAnchor(component, flag),
+						...(isSecuritySetting(flag) && own.some(pod => !(flag in flagsOf(pod))) && { remedy: addToAll() }),
 					};
 				}
 			}
 		}
 	},
 });
+
+function addToAll(): string {
+	return t(
+		'Add the flag on the nodes that lack it. Do not remove it from the others: it affects security. Change one node at a time, and only while the cluster tolerates a failure.',
+	);
+}
 
 /** Flags that contain the node's name or address, or a list of all nodes. */
 const ofNode = new Set([
