@@ -7,7 +7,7 @@ import {
 	type KubeObject,
 	type KubeOwner,
 } from '../model/kubernetes.ts';
-import { groupKindOf, isFinished } from './recreated.ts';
+import { groupKindOf } from './recreated.ts';
 import { inServedVersion } from './served-version.ts';
 import type { Adjustments } from './restore-shape.ts';
 
@@ -108,8 +108,9 @@ const specs: Readonly<Record<string, (spec: Fields, object: KubeObject, adjustme
 	},
 	PersistentVolume: ({ claimRef, ...spec }) =>
 		claimRef ? { ...spec, claimRef: without(claimRef, ['uid', 'resourceVersion']) } : spec,
-	'Job.batch'(stored, job) {
-		const spec = isFinished(job) ? { ...stored, suspend: true } : stored;
+	'Job.batch'(stored) {
+		// A new Job starts from the beginning, however far the deleted one had come.
+		const spec = { ...stored, suspend: true };
 		if (stored['manualSelector'] === true) {
 			return spec;
 		}

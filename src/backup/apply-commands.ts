@@ -4,7 +4,7 @@ import { shellCommand } from '../base/shell/shell-command.ts';
 import { fieldOf, textOf } from '../model/kubernetes.ts';
 import { applicable } from './applicable.ts';
 import { releaseArguments } from './claim-volume.ts';
-import { groupKindOf, isFinished, isOfHelm } from './recreated.ts';
+import { groupKindOf, isOfHelm } from './recreated.ts';
 import type { Restored } from './restoration.ts';
 
 /**
@@ -39,7 +39,7 @@ function keepFromHelm({ object, adjustments }: Restored): string[] {
 	const kept =
 		groupKindOf(object) === 'PersistentVolumeClaim'
 			? { volumeName: textOf(spec, 'volumeName'), storageClassName: fieldOf(spec, 'storageClassName') }
-			: groupKindOf(object) === 'Job.batch' && isFinished(object) && { suspend: true };
+			: groupKindOf(object) === 'Job.batch' && { suspend: true };
 	if (!kept || !isOfHelm(object)) {
 		return [];
 	}

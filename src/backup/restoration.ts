@@ -23,6 +23,7 @@ import type { LeftOut } from './left-out.ts';
 import type { StoredVersion } from './lifetimes.ts';
 import { groupKindOf, isFinished } from './recreated.ts';
 import { servingOf } from './served-version.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 
 /** An object to restore, with what the backup knows about it. */
 export interface Candidate extends StoredVersion {
@@ -207,8 +208,13 @@ function notesOf(object: KubeObject): string[] {
 		return [t('It gets a new token. Clients that have the old one need the new one.')];
 	}
 	if (kind === 'Job.batch') {
+		const { name, namespace = '' } = object.metadata;
+		const patch = ['--type=merge', '-p', '{"spec":{"suspend":false}}'];
+		const resume = shellCommand(['kubectl', 'patch', 'job', name, '--namespace', namespace, ...patch]);
 		return [
-			isFinished(object) ? t('It had finished, so it is suspended.') : t('It had not finished, and starts again.'),
+			isFinished(object)
+				? t('It had finished, so it is suspended.')
+				: t('It had not finished, and is suspended. To run it from the beginning: {0}', resume),
 		];
 	}
 	if (kind.endsWith('Binding.rbac.authorization.k8s.io')) {

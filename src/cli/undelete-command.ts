@@ -100,8 +100,8 @@ async function printManifests(deletions: Deletions, { reveal = false }: Undelete
 			hiddenSecrets > 0 ? t('The values of Secrets are hidden. Use --reveal to print them.') : warnings.join(' '),
 		);
 	}
-	// A saved file must have the commands too, if applying it is not enough.
-	await print(instructions.length > 2 ? `${yaml}${comments(instructions)}` : yaml);
+	// Whoever applies the saved file may not have seen standard error.
+	await print(`${comments(instructions)}${yaml}`);
 	const hidden = hiddenSecrets > 0 ? [t('! Secrets left out: {0}. Use --reveal to print them.', hiddenSecrets)] : [];
 	notify(
 		...[...warnings, ...hintsOf(deletions)].map(each => `! ${each}`),

@@ -40,7 +40,7 @@ describe('a snapshot after a deletion and a compaction', function () {
 		const list = await quorum(['undelete', snapshot]);
 		assert.match(list.stdout, /^before .* ConfigMap\/shop\/prices \(from a free page\)$/m);
 		const { stdout } = await quorum(['undelete', snapshot, 'cm', 'shop/prices']);
-		assert.match(stdout, /^# From a free page/);
+		assert.match(stdout, /^# From a free page/m);
 		assert.deepEqual(parse(stdout), prices);
 		assert.match((await quorum(['history', snapshot, 'cm', 'shop/prices'])).stdout, /created \(from a free page\)/);
 	});

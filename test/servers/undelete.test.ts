@@ -311,10 +311,11 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		await shop.sh('kubectl delete namespace shop; kubectl delete crd/databases.lab.example pv/uploads');
 		const second = await shop.snapshot('second.db');
 		assert.doesNotMatch((await run('undelete', second, '--yaml')).stdout, /^kind: APIService/m);
-		const { stdout, stderr } = await run('undelete', second, '--namespace', 'shop', '--yaml', '--reveal');
+		const { stdout } = await run('undelete', second, '--namespace', 'shop', '--yaml', '--reveal');
 		writeFileSync(join(shop.server.dir, 'FILE'), stdout);
-		const [, commands = ''] = stderr.split(/^Save the YAML as FILE.*first apply fails.*\n/m);
-		await shop.sh(commands.replace('-f FILE', '-f FILE || true'));
+		const [, commands = ''] =
+			/^# Save the YAML as FILE.*first apply fails.*\n((?:# (?:kubectl|echo) .*\n)+)/.exec(stdout) ?? [];
+		await shop.sh(commands.replace(/^# /gm, '').replace('-f FILE', '-f FILE || true'));
 		await assertRestored('4', wanted);
 	});
 });

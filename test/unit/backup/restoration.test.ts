@@ -245,7 +245,8 @@ describe('which deleted objects are restored', () => {
 		];
 		const { labels, of, said } = await undelete(writes);
 		assert.deepEqual(labels, ['Namespace/n', 'Job/chart', 'Job/running']);
-		assert.deepEqual([of('Job/chart').spec.suspend, of('Job/running').spec.suspend], [true, undefined]);
+		assert.deepEqual([of('Job/chart').spec.suspend, of('Job/running').spec.suspend], [true, true]);
+		assert.match(said, /Job\/n\/running: .*is suspended\. .*kubectl patch job running --namespace n .*"suspend":false/);
 		assert.match(said, /would run again\): Pod\/n\/once, Job\/n\/failed, Job\/n\/run\./);
 		assert.equal((await undelete(writes, { kind: 'job', name: 'n/failed' })).of('Job/failed').spec.suspend, true);
 	});

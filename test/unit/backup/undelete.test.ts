@@ -75,6 +75,7 @@ describe('a deleted object as a manifest', () => {
 		});
 		const template = { metadata: { labels: { 'controller-uid': 'u', app: 'a' } }, spec: {} };
 		assert.deepEqual(applied('Job', { selector: { matchLabels: { 'controller-uid': 'u' } }, template })['spec'], {
+			suspend: true,
 			template: { metadata: { labels: { app: 'a' } }, spec: {} },
 		});
 	});
@@ -104,7 +105,10 @@ describe('quorum undelete', () => {
 	it('prints one object, or a namespace with its contents in an order that can be applied', async () => {
 		for (const kind of ['deploy', 'Deployment', 'deployments']) {
 			const { stdout } = await undelete(kind, 'shop-system/billing');
-			assert.match(stdout, /^apiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}name: billing\n/);
+			assert.match(
+				stdout,
+				/^# Save the YAML as FILE.*\n# kubectl apply --server-side .*\napiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}name: billing\n/,
+			);
 			assert.doesNotMatch(stdout, /uid|status:|resourceVersion|managedFields/);
 		}
 		const { stdout } = await undelete('--namespace', 'shop-system', '--yaml');
