@@ -106,6 +106,30 @@ describe('state.db as a backup', () => {
 		assert.doesNotMatch(await printed(file.path, 'check'), warning);
 	});
 
+	it('is refused if compression separates it from its WAL', async () => {
+		const [database, wal] = [readFileSync(join(dir, db)), readFileSync(join(dir, `${db}-wal`))];
+		const layouts = {
+			both: { 'state.db.gz': gzipSync(database), 'state.db-wal.gz': gzipSync(wal) },
+			database: { 'state.db.gz': gzipSync(database), 'state.db-wal': wal },
+			wal: { 'state.db': database, 'state.db-wal.gz': gzipSync(wal) },
+		};
+		for (const [folder, files] of Object.entries(layouts)) {
+			mkdirSync(join(dir, folder));
+			Object.entries(files).forEach(([name, bytes]) => writeFileSync(join(dir, folder, name), bytes));
+			execFileSync('tar', ['-cf', `${folder}.tar`, folder], { cwd: dir });
+			const file = `${folder}/${Object.keys(files)[0]}`;
+			for (const path of [file, `${folder}.tar`, `${folder}.tar/${file}`]) {
+				for (const command of ['inspect', 'undelete']) {
+					const { code, stderr } = await quorum(command, path);
+					assert.notEqual(code, 0, `${command} ${path}`);
+					assert.match(stderr, /newest\s+changes\s+of\s+\S+\s+are\s+in\s+\S+state\.db-wal/, `${command} ${path}`);
+				}
+			}
+		}
+		execFileSync('gunzip', ['state.db.gz', 'state.db-wal.gz'], { cwd: join(dir, 'both') });
+		assert.match((await quorum('inspect', 'both')).stdout, /^revision: +136$/m);
+	});
+
 	it('says that it may be old without its WAL', async () => {
 		writeFileSync(join(dir, 'state.db.gz'), gzipSync(readFileSync(join(dir, 'alone/state.db'))));
 		for (const args of [

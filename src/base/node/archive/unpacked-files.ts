@@ -53,9 +53,12 @@ export function leadsTo(inner: string): (name: string) => boolean {
 	return name => isPartOf(inner, name) || inner.startsWith(`${name}/`);
 }
 
-/** The WAL and the journal of a SQLite database are parts of it. */
+/** The WAL and the journal of a SQLite database are parts of it, also if each file is compressed by itself. */
 function isPartOf(inner: string, name: string): boolean {
-	return inner === '' || `${name}/`.startsWith(`${inner}/`) || name === `${inner}-wal` || name === `${inner}-journal`;
+	const database = inner.replace(/\.(?:gz|zst|xz)$/, '');
+	const isBeside =
+		name.startsWith(database) && /^-(?:wal|journal)(?:\.(?:gz|zst|xz))?$/.test(name.slice(database.length));
+	return inner === '' || `${name}/`.startsWith(`${inner}/`) || isBeside;
 }
 
 /** Unpacks the wanted files into a private folder. Nothing is left if it throws. */
