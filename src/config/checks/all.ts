@@ -3,6 +3,7 @@ export { default as advertiseAddressInvalid } from './kubeadm/advertise-address-
 export { default as apiVersionUnsupported } from './documents/api-version-unsupported.ts';
 export { default as apiVersionsMixed } from './documents/api-versions-mixed.ts';
 export { default as apiserverAnonymousProbes } from './components/apiserver-anonymous-probes.ts';
+export { default as apiserverAuthorizationOff } from './security/apiserver-authorization-off.ts';
 export { default as apiserverCompactionOff } from './components/apiserver-compaction-off.ts';
 export { default as apiserverEtcdCertificateWithoutKey } from './components/apiserver-etcd-certificate-without-key.ts';
 export { default as apiserverEtcdElsewhere } from './components/apiserver-etcd-elsewhere.ts';
@@ -139,6 +140,8 @@ export { default as kindPatchIgnored } from './distributions/kind-patch-ignored.
 export { default as kindTwice } from './documents/kind-twice.ts';
 export { default as kubeVipKubeconfig } from './distributions/kube-vip-kubeconfig.ts';
 export { default as kubeadmPatchInvalid } from './kubeadm/kubeadm-patch-invalid.ts';
+export { default as kubeletAnonymousAccess } from './security/kubelet-anonymous-access.ts';
+export { default as kubeletAuthorizationOff } from './security/kubelet-authorization-off.ts';
 export { default as kubernetesVersionInvalid } from './kubeadm/kubernetes-version-invalid.ts';
 export { default as kubesprayEtcdInvalid } from './distributions/kubespray-etcd-invalid.ts';
 export { default as kubesprayInventoryInvalid } from './distributions/kubespray-inventory-invalid.ts';

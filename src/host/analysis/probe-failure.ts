@@ -2,6 +2,10 @@ import { t } from '../../base/localize.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { manual } from '../../model/action.ts';
 import { booleanFlag, type Flags } from '../../model/flags.ts';
+import { judgeApiServer } from '../../config/analysis/open-access.ts';
+
+/** The ID of the reason for probes that an API server refuses because it authorizes every request. */
+export const authorizationOff = 'authorization-off';
 
 /** The status with which a component has refused a probe, from an event of the kubelet or from the page of the component. */
 export function findRefusedStatus(text: string): number | undefined {
@@ -16,6 +20,14 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 		return undefined;
 	}
 	const base = { id: 'kubelet/probe-refused', layer: 'setup', line } as const;
+	// With AlwaysAllow, the API server turns anonymous requests off.
+	const open = status === 401 && component === 'kube-apiserver' ? judgeApiServer(flags) : undefined;
+	if (open) {
+		const fix = t(
+			'Set --authorization-mode=Node,RBAC in the manifest. The kubelet then replaces the pod, and clients without a role are denied.',
+		);
+		return { ...base, id: authorizationOff, because: open.because, flag: open.flag, steps: () => [manual(fix)] };
+	}
 	if (status === 401 && booleanFlag(flags, 'anonymous-auth') === false) {
 		const fix = t(
 			'Let anonymous requests reach only the health checks: replace --anonymous-auth=false with an AuthenticationConfiguration whose anonymous.conditions list /livez, /readyz and /healthz. Before Kubernetes 1.32, keep the flag and use tcpSocket probes.',

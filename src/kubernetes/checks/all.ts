@@ -9,6 +9,7 @@ export { default as apiServerLosesEtcd } from './control-plane/api-server-loses-
 export { default as apiServerMissing } from './control-plane/api-server-missing.ts';
 export { default as apiServerNotReady } from './control-plane/api-server-not-ready.ts';
 export { default as apiServiceUnavailable } from './extensions/api-service-unavailable.ts';
+export { default as apiserverAuthorizationOff } from './control-plane/apiserver-authorization-off.ts';
 export { default as autoscalerStuck } from './workloads/autoscaler-stuck.ts';
 export { default as cacheNewerThanEtcd } from './etcd/cache-newer-than-etcd.ts';
 export { default as claimNotBound } from './storage/claim-not-bound.ts';

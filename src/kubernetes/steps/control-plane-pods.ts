@@ -69,9 +69,9 @@ export function proposeForPods(
 }
 
 /** A flag that a program refuses also differs from the other nodes. */
-function isAboutFlag({ anchor, severity }: Finding, { component, reason }: PodFailure): boolean {
+function isAboutFlag({ anchor, check, severity }: Finding, { component, reason }: PodFailure): boolean {
 	return (
-		severity !== 'error' &&
+		(severity !== 'error' || check === 'kubernetes/apiserver-authorization-off') &&
 		anchor?.kind === 'flag' &&
 		anchor.component === component &&
 		anchor.flags.join() === reason.flag

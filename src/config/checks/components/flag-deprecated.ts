@@ -38,7 +38,7 @@ export default configCheck({
 							);
 				yield problemAt(setting.nameSite, message, {
 					part: setting.namePart,
-					...(last !== undefined && { severity: 'warning', ...adviseOnRemovedFlag(component, setting) }),
+					...(last !== undefined && { severity: 'warning', fix: adviseOnRemovedFlag(component, setting).fix }),
 				});
 			}
 		}

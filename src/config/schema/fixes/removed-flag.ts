@@ -17,7 +17,8 @@ export function adviseOnRemovedFlag(
 	const { flag } = setting;
 	const heir = successors.get(flag) ?? flag.replace(/^experimental-/, '');
 	if (heir === flag || !kubernetesFlag(component.name, heir)) {
-		return { fix: removeSetting(t('Remove the flag'), setting), remedy: adviseOnUnknownName(flag, undefined) };
+		const remedy = adviseOnUnknownName(flag, undefined) ?? t('Remove the flag.');
+		return { fix: removeSetting(t('Remove the flag'), setting), remedy };
 	}
 	const current = settingOf(component, heir);
 	if (!current) {

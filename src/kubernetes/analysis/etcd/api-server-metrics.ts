@@ -13,6 +13,7 @@ export function* metricsThere(metrics: Facts['apiServerMetrics']): Generator<Unk
 const apiServerMetricNames: readonly string[] = [
 	'apiserver_admission_webhook_rejection_count',
 	'apiserver_admission_webhook_request_total',
+	'apiserver_authorization_decisions_total',
 	'apiserver_flowcontrol_rejected_requests_total',
 	'apiserver_requested_deprecated_apis',
 	'apiserver_resource_objects',

@@ -2,7 +2,7 @@ import { t } from '../../../base/localize.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { isReadOnHost } from '../../../host/analysis/node-condition.ts';
 import { findStartError, isAboutDuty, weighErrors } from '../../../host/analysis/ongoing-errors.ts';
-import { explainRefusedProbe } from '../../../host/analysis/probe-failure.ts';
+import { authorizationOff, explainRefusedProbe } from '../../../host/analysis/probe-failure.ts';
 import { findNamedFlag } from '../../../host/reasons/explain-log.ts';
 import { describeDenial, readDenial, restoreRole } from '../../../logs/denial.ts';
 import type { LogExplanation, LogReason } from '../../../logs/explain.ts';
@@ -48,7 +48,10 @@ function explainIdlePod(
 	const probe = isUnready ? listPodWarnings(pod, facts).findLast(message => /probe failed/.test(message)) : undefined;
 	const refused = probe === undefined ? undefined : explainRefusedProbe(probe, component, flags);
 	// An API server that starts replies with 403 until it has read the roles.
-	if (refused && (refused.flag === 'anonymous-auth' || isLongUnready(pod, facts.now))) {
+	if (
+		refused &&
+		(refused.flag === 'anonymous-auth' || refused.id === authorizationOff || isLongUnready(pod, facts.now))
+	) {
 		return refused;
 	}
 	const { name, namespace } = pod.metadata;
