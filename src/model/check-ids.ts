@@ -477,6 +477,8 @@ export type CheckId =
 	| 'kubernetes/kube-proxy-skew'
 	| 'kubernetes/kubeadm-file-differs'
 	| 'kubernetes/kubelet-access-denied'
+	| 'kubernetes/kubelet-anonymous-access'
+	| 'kubernetes/kubelet-authorization-off'
 	| 'kubernetes/kubelet-serves-no-logs'
 	| 'kubernetes/kubelet-skew'
 	| 'kubernetes/leader-flaps'

@@ -27,6 +27,7 @@ export const kubernetesFacts: readonly KubernetesFact[] = [
 	'clusterApiReferences',
 	'podLogs',
 	'systemLogs',
+	'kubeletAccess',
 	'listAccess',
 	'etcdAccess',
 ];

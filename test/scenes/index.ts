@@ -1,3 +1,4 @@
+import { accessScenes } from './access.ts';
 import { byohScenes } from './byoh.ts';
 import { certificateScenes } from './certificates.ts';
 import { clusterApiScenes } from './cluster-api.ts';
@@ -14,6 +15,7 @@ import { workloadScenes } from './workloads.ts';
 /** The scenes of all Kubernetes checks. */
 export const scenes: readonly Scene[] = [
 	...controlPlaneScenes,
+	...accessScenes,
 	...etcdPodScenes,
 	...nodeScenes,
 	...workloadScenes,

@@ -14,6 +14,8 @@ import { makeTempDir, removeTempDir } from './temp-dir.ts';
 export interface KubeOptions {
 	readonly etcd?: ClusterOptions;
 	readonly flags?: readonly string[];
+	/** In place of `--authorization-mode=RBAC`. */
+	readonly authorization?: readonly string[];
 	/** The CA in kubeconfigs is an intermediate one. */
 	readonly hasRoot?: boolean;
 	/** Uses only the first member, as the API server of a kubeadm node does. */
@@ -198,7 +200,7 @@ async function flagsOf(dir: string, pki: Pki, port: number, etcd: Storage, optio
 		`--tls-private-key-file=${pki.server.key}`,
 		`--client-ca-file=${pki.ca.cert}`,
 		`--token-auth-file=${tokens}`,
-		'--authorization-mode=RBAC',
+		...(options.authorization ?? ['--authorization-mode=RBAC']),
 		'--service-account-issuer=https://kubernetes.default.svc',
 		`--service-account-key-file=${accounts}`,
 		`--service-account-signing-key-file=${accounts}`,

@@ -14,6 +14,7 @@ export function kubernetesFactsOf(overrides: Partial<KubernetesFacts> = {}): Kub
 		cacheSample: [{ name: 'kube-scheduler', cached: 900, stored: 901 }],
 		storageReads: [],
 		systemLogs: [],
+		kubeletAccess: [],
 		listAccess: { isDenied: false },
 		throttledRequests: { delayed: 0, refused: 0 },
 		apiServerClock: { offsetMs: 120, uncertaintyMs: 502 },

@@ -11,5 +11,5 @@ export default hostCheck({
 	severity: 'warning',
 	layer: 'kubelet',
 	reads: ['processes', 'files'],
-	faults: machine => findOpenKubelet(machine, judgeKubeletAnonymous).map(({ because: _because, ...fault }) => fault),
+	faults: machine => findOpenKubelet(machine, judgeKubeletAnonymous),
 });

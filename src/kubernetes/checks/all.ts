@@ -70,6 +70,8 @@ export { default as k3kClusterUnready } from './control-plane/k3k-cluster-unread
 export { default as kubeProxySkew } from './nodes/kube-proxy-skew.ts';
 export { default as kubeadmFileDiffers } from './control-plane/kubeadm-file-differs.ts';
 export { default as kubeletAccessDenied } from './nodes/kubelet-access-denied.ts';
+export { default as kubeletAnonymousAccess } from './nodes/kubelet-anonymous-access.ts';
+export { default as kubeletAuthorizationOff } from './nodes/kubelet-authorization-off.ts';
 export { default as kubeletServesNoLogs } from './nodes/kubelet-serves-no-logs.ts';
 export { default as kubeletSkew } from './nodes/kubelet-skew.ts';
 export { default as leaderFlaps } from './control-plane/leader-flaps.ts';

@@ -33,6 +33,7 @@ import { t } from '../../base/localize.ts';
 import { configDocumentsOf, parseFile, parseFiles, specsOf } from '../../config/parse/index.ts';
 import { cacheSampleOf } from './cache-sample.ts';
 import { failedLists, listAgain } from './storage-reads.ts';
+import { readKubeletAccesses } from './kubelet-access.ts';
 
 export function listProbes(lists: Lists): ListProbes {
 	const entries = resourceNames.map(name => [name, onceForRun(signal => lists.all(kubernetesResources[name], signal))]);
@@ -131,6 +132,12 @@ export function kubernetesProbes(
 			// Over SSH, the lists fill the few connections, and the time for the logs would pass in the queue.
 			await Promise.allSettled([listed.kubeEvents(signal), listed.deployments(signal)]);
 			return readSystemLogs(client, await listed.pods(signal), signal);
+		},
+		kubeletAccess: async signal => {
+			const [nodes, leases] = await Promise.all([listed.nodes(signal), listed.leases(signal)]);
+			// As for the logs.
+			await Promise.allSettled([listed.kubeEvents(signal), listed.deployments(signal)]);
+			return readKubeletAccesses(client, nodes, leases, signal);
 		},
 		listAccess: async signal => {
 			const lists = await Promise.allSettled([listed.nodes, listed.pods, listed.namespaces].map(list => list(signal)));

@@ -131,6 +131,8 @@ export const kubernetesShapes = {
 	podLogs: v.array(podLog),
 	/** The recent errors and warnings of running pods of the control plane and its add-ons. */
 	systemLogs: v.array(podLog),
+	/** The settings that decide who can use the API of some kubelets, by their flags. */
+	kubeletAccess: v.array(v.object({ node: text, settings: textsByName })),
 	/** Whether the user was denied the lists of nodes, pods and namespaces. */
 	listAccess: v.object({ isDenied: flag }),
 	/** Identity of the cluster, and how its etcd was reached. */
