@@ -50,7 +50,7 @@ describe('Open access on a real API server', function () {
 		return findings(JSON.stringify(pod)).some(({ check }) => check === 'config/apiserver-authorization-off');
 	}
 
-	for (const authorization of [[], ['--authorization-mode=Node,RBAC,AlwaysAllow']]) {
+	for (const authorization of [[], ['--authorization-mode='], ['--authorization-mode=Node,RBAC,AlwaysAllow']]) {
 		it(`is reported with ${authorization[0] ?? 'no mode'}, with which any user reads Secrets`, async () => {
 			const server = await startKubeApiServer({ authorization, users: ['eve'] });
 			try {

@@ -113,6 +113,10 @@ function weigh(difference: Difference, cause: ExplainedCause, errors: readonly s
 	if (location && expected && action.split(/[\s,]+|\.(?: |$)/).includes(expected.value)) {
 		return 0;
 	}
+	// They say what to do with a name that only this instance has.
+	if (!expected && action.includes(`"${key}"`)) {
+		return 0;
+	}
 	if (location && own?.location?.file === location.file && own.location.line === location.line) {
 		return expected && !expected.isDigest ? 4 : 0;
 	}

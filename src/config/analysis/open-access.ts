@@ -11,8 +11,8 @@ export interface OpenAccess {
 	/** The flag that causes it, by its value or by its absence. */
 	readonly flag: string;
 	readonly severity: Severity;
-	/** Completes "… because". */
-	readonly because: string;
+	/** Completes "… because", if it can be a cause. */
+	readonly because?: string;
 	readonly message: string;
 }
 
@@ -29,7 +29,7 @@ export function lacksAuthorizationMode(names: readonly string[]): boolean {
 }
 
 /** `flags` is the whole command line. Source: `BuiltInAuthorizationOptions` of Kubernetes. */
-export function judgeApiServer(flags: Flags): OpenAccess | undefined {
+export function judgeApiServer(flags: Flags): Required<OpenAccess> | undefined {
 	const modes = flags['authorization-mode'];
 	if (flags['authorization-config']) {
 		return undefined;
@@ -40,7 +40,7 @@ export function judgeApiServer(flags: Flags): OpenAccess | undefined {
 	return judgeAuthorizers(modes?.split(',') ?? []);
 }
 
-export function describeMissingMode(): OpenAccess {
+export function describeMissingMode(): Required<OpenAccess> {
 	return {
 		flag: 'authorization-mode',
 		severity: 'error',
@@ -50,7 +50,7 @@ export function describeMissingMode(): OpenAccess {
 }
 
 /** Node, RBAC, ABAC and even AlwaysDeny pass on a request that they do not allow. Only a webhook can stop it. */
-export function judgeAuthorizers(types: readonly string[]): OpenAccess | undefined {
+export function judgeAuthorizers(types: readonly string[]): Required<OpenAccess> | undefined {
 	const at = types.indexOf('AlwaysAllow');
 	if (at < 0) {
 		return undefined;
@@ -127,7 +127,6 @@ export function judgeKubeletAnonymous(settings: Flags): OpenAccess[] {
 		found.push({
 			flag: 'anonymous-auth',
 			severity,
-			because: t('the kubelet accepts anonymous requests'),
 			message: t('The kubelet accepts requests without credentials. Only its authorization can still refuse them.'),
 		});
 	}
@@ -136,7 +135,6 @@ export function judgeKubeletAnonymous(settings: Flags): OpenAccess[] {
 		found.push({
 			flag: 'read-only-port',
 			severity,
-			because: t('the read-only port of the kubelet is open'),
 			message: t('Any client that reaches port {0} of the kubelet can read its pods, with their variables.', port),
 		});
 	}

@@ -74,6 +74,19 @@ describe('Open access on nodes', () => {
 		);
 	});
 
+	it('removes no security flag that differs from the other nodes, if only the log names it', () => {
+		for (const flag of ['authorization-modes', 'authorizer-of-a-vendor']) {
+			const { causes } = judge('unknown-flag', text => {
+				const recording = JSON.parse(text.replaceAll('insecure-port', flag));
+				recording.facts.hosts[0].state.files = [];
+				return JSON.stringify(recording);
+			});
+			const action = causes[0]?.action ?? '';
+			assert.match(action, new RegExp(`^1\\) By hand: Re(?:name|place) "--${flag}" .*\\n2\\) Restart`));
+			assert.doesNotMatch(action, /or remove/);
+		}
+	});
+
 	it('judges the file of the kubelet, the flags above it, and the defaults without a file', () => {
 		const open = (text: string): string => text.replace('mode: Webhook', 'mode: AlwaysAllow');
 		assert.deepEqual(
