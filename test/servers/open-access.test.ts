@@ -35,7 +35,7 @@ describe('Open access on a real API server', function () {
 		const args = ['diagnose', '--kubeconfig', server.kubeconfig(), '--check', check, '--format', 'json'];
 		const { stdout, stderr } = await runInProcess(args, dir);
 		assert.notEqual(stdout, '', stderr);
-		return JSON.stringify(JSON.parse(stdout).checks.flatMap((each: { findings?: unknown[] }) => each.findings ?? []));
+		return JSON.stringify(JSON.parse(stdout).verdicts.flatMap((each: { findings?: unknown[] }) => each.findings ?? []));
 	}
 
 	function lintSaysOpen(flags: readonly string[]): boolean {
