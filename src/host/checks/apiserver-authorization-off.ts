@@ -23,11 +23,17 @@ export default hostCheck({
 	*faults(machine) {
 		const { name, state } = machine;
 		const server = componentIn(state, 'kube-apiserver');
-		const open = server && judgeApiServer(server.process?.flags ?? server.flags);
+		// A saved command line can be cut.
+		const running = state.isSaved ? undefined : server?.process?.flags;
+		const open = server && judgeApiServer(running ?? server.flags);
 		if (!server || !open) {
 			return;
 		}
 		const isStopped = failsProbes(server, state);
+		// One that does not start for another reason serves nothing. Lint judges its manifest.
+		if (!server.process && !isStopped) {
+			return;
+		}
 		const fix = t(
 			'Set --authorization-mode=Node,RBAC in the manifest. The kubelet then replaces the pod, and clients without a role are denied.',
 		);

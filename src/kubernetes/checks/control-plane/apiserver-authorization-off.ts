@@ -46,8 +46,9 @@ function isOfAlwaysAllow({ labels, value }: Sample): boolean {
 	return labels['type'] === 'AlwaysAllow' && value > 0;
 }
 
-/** A collector can mask a whole word, and a variable can stand for a flag. */
+/** A collector can mask a whole word, a variable can stand for a flag, and a flag can lack its dashes. */
 function showsAllFlags(pod: KubeObject): boolean {
 	const words = ['command', 'args'].flatMap(key => itemsOf(pod, 'spec', 'containers', 0, key)).map(String);
-	return !words.some(word => word.startsWith('$') || (!word.startsWith('-') && isMasked(word)));
+	const others = words.filter(word => !word.startsWith('-'));
+	return !others.some(word => isMasked(word) || /^\$|^\W*authorization-/.test(word));
 }
