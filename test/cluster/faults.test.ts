@@ -48,7 +48,10 @@ async function replaceMember(node: NodeName): Promise<void> {
 		`cd /root; sed -e '/--initial-cluster-state=/d' -e 's|--initial-cluster=.*|${lines}|' etcd.yaml >new
 		cp new /etc/kubernetes/manifests/etcd.yaml`,
 	);
-	const { code, stderr: end } = await byHand();
+	const started = await byHand();
+	// No API server reaches a learner, so the plan leaves it to the user to see that it works.
+	assert.match(started.stderr, /Check that \S+ applies new entries/);
+	const { code, stderr: end } = started.code === 0 ? started : await byHand();
 	assert.equal(code, 0, end);
 	// The kubelet would delay the API server of the node by up to 5 minutes.
 	await cluster.on(node, 'systemctl restart kubelet');
