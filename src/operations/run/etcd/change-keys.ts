@@ -138,7 +138,7 @@ async function undo(call: CallNamed<'undo'>, work: KeyWork): Promise<string[]> {
 		}
 		const reason =
 			error instanceof KeysChanged ? t('Then a key changed, or an API server started. Undo it again.') : error.message;
-		throw new ExpectedError(`${t('Restored {0}.', countKeys(count))} ${reason}`);
+		throw new ExpectedError([t('Restored {0}.', countKeys(count)), reason].join(' '));
 	}
 	return [t('Restored {0}.', countKeys(count)), ...(call.isForced ? [] : describeLeftKeys(tally))];
 }
