@@ -136,7 +136,8 @@ export const divergedClusters: Readonly<Record<string, () => Promise<Diverged>>>
 		await cluster.member(1).ready();
 		await write(cluster, cluster.member(1), orders);
 		await Promise.all([cluster.member(1).kill(), cluster.member(2).kill()]);
-		await startAlone(cluster.member(0), ['--force-new-cluster']);
+		cluster.member(0).launch(['--force-new-cluster']);
+		await cluster.member(0).ready();
 		return { cluster, acknowledged: orders, odd: 'm0', intact: 'm1' };
 	},
 	'a split cluster with writes on both sides': async () => {

@@ -46,7 +46,7 @@ const stances: Readonly<Record<string, Stance>> = {
 export type Words = readonly string[];
 
 export interface WayForward {
-	/** Ends in a colon: the commands follow. */
+	/** For the command line, where the commands follow. The editor has a button for each. */
 	readonly text: string;
 	readonly commands: readonly Words[];
 	/** The members of which the user can name one as the source, so that the same plan goes on. */
@@ -93,8 +93,9 @@ export function assertMayDiscard(state: ClusterState, member: MemberState | unde
 		throw new GateRefusal([...describeDifferences(state), reason], cure(state));
 	}
 	const doubt = member?.isLearner ? undefined : findDoubt(state);
-	if (doubt !== undefined) {
-		const sources = liveVoters(state).filter(({ id }) => id !== member?.id);
+	const sources = liveVoters(state).filter(({ id }) => id !== member?.id);
+	// Without another voter, the plan refuses because of the quorum.
+	if (doubt !== undefined && sources.length > 0) {
 		throw new GateRefusal([doubt], {
 			text: t(
 				'Compare the data on the hosts with `quorum recover assess --hosts FILE`. To go on with the data of one member, name it:',

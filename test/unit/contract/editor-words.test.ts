@@ -27,7 +27,16 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 		'operations/recovery/method-plans.ts': ['Specify the snapshot'],
 		'operations/recovery/rancher-plan.ts': ['Specify the snapshot'],
 	},
-	'the editor leaves it out': { 'backup/node/undelete-hints.ts': [''] },
+	'the editor leaves it out': {
+		'backup/node/undelete-hints.ts': [''],
+		'operations/gate/gate.ts': [
+			'Compare the data on',
+			'These endpoints',
+			'Save a snapshot of',
+			'To keep the data',
+			'Run a command',
+		],
+	},
 	'it is a command for the user to run on a host, or to undo a step of a runbook': {
 		'app/nodes/failed-hosts.ts': ['SSH to'],
 		'app/nodes/host-diagnoses.ts': ['SSH to', 'Run `quorum diagnose'],
