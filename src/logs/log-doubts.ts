@@ -67,9 +67,11 @@ export function showsHealth({ program, isRunning, ending, unreadFrom }: LogDiges
 
 /** Errors of a running program that recur up to the end, and that nothing explains. Those about one workload do not count. */
 function findOpenErrors(log: LogDigest): LogMessage[] {
-	if (!log.isRunning) {
-		return [];
-	}
+	return log.isRunning ? findLastingErrors(log) : [];
+}
+
+/** `findOpenErrors`, also without a sign that the program runs. */
+export function findLastingErrors(log: LogDigest): LogMessage[] {
 	return findLoggedErrors(log.tail ?? [], findWriter(log))
 		.filter(({ match, recurs, hasEnded }) => !match && recurs && !hasEnded)
 		.map(({ message }) => message)

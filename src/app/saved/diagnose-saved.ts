@@ -27,6 +27,7 @@ import { judgeAsked, type Judging } from '../judge.ts';
 import type { ReadRun } from '../runs/replay.ts';
 import { judgeFiles } from '../text/judge-files.ts';
 import { lintShownFiles } from '../text/lint-shown-files.ts';
+import { addLastingErrors } from './lasting-errors.ts';
 import { withObjectLocations } from './locate-in-saved.ts';
 import { readSaved, type ReadSaved } from './read-saved.ts';
 import { describeSetAside, describeUndated, doubtOldExits } from './set-aside-words.ts';
@@ -133,9 +134,11 @@ async function judgeCluster(
 	const now = collectedAt ?? options.now ?? Date.now();
 	const run = await judgeAsked(asked, [], { name: path, skipVerify: false }, options, now, signal);
 	const { facts } = run.collected;
+	const unexplained = read.unexplained.map(({ digest }) => digest);
 	const collection = { path, tool: layout?.name, at: collectedAt, isStamped: saved.collectedAt !== undefined };
 	const report: Report = {
 		...withObjectLocations(await withOutputLocations(withLogLocations(run.report, facts), saved, signal), saved),
+		...addLastingErrors(run.report, unexplained),
 		notes: [
 			describeCollection(collection, run.report),
 			...describeAssumption(facts, run.report),
@@ -154,7 +157,7 @@ async function judgeCluster(
 	const troubles = (hasAdvice(report) ? [] : openTroubles).map(({ file, line }) => describeOpenError({ file, line }));
 	const uncheckedFiles = [...(report.uncheckedFiles ?? []), ...reasons, ...new Set(troubles)];
 	const unchecked = uncheckedFiles.length > 0 && { uncheckedFiles };
-	const logs = [...(facts.logs ?? []), ...read.judgedElsewhere.map(({ digest }) => digest)];
+	const logs = [...(facts.logs ?? []), ...unexplained, ...read.judgedElsewhere.map(({ digest }) => digest)];
 	const open = withOpenErrors(report, openTroubles, logs);
 	const isInconclusive = layout === undefined && !hasAdvice(report) && leavesDoubt(facts);
 	const isUnexplained = (open.openError !== undefined || isInconclusive) && reasons.length === 0;

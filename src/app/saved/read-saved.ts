@@ -110,12 +110,12 @@ function saysAnything(log: LogDigest, isBundle: boolean): boolean {
 /** The cause of a failing row quotes the last error that a person has pasted beside it, and that no rule knows. */
 function withOtherError(
 	facts: Partial<Facts>,
-	{ kept, judgedElsewhere }: WeighedLogs,
+	{ kept, judgedElsewhere, unexplained }: WeighedLogs,
 	{ objects }: Saved,
 ): Partial<Facts> {
 	const { savedObjects } = facts;
 	const transcripts = new Set(objects.map(({ origin }) => origin.file));
-	const otherError = [...kept, ...judgedElsewhere]
+	const otherError = [...kept, ...judgedElsewhere, ...unexplained]
 		.filter(
 			({ source, digest }) => transcripts.has(digest.document) && !hasOwner(source) && reasonsOf(digest).length === 0,
 		)

@@ -42,17 +42,14 @@ function describeLog({ digest, reason }: SetAsideLog): string[] | undefined {
 		case 'other-cluster':
 			return [t('Set aside: {0} is from cluster {1}, and the members are in {2}.', name, reason.own, reason.other)];
 		case 'ready':
-			return (
-				error && [
-					t(
-						'Set aside: the error at {0}, because {1} is ready at {2}.',
-						placeOf(error),
-						reason.name,
-						placeOf(reason.shownAt),
-					),
-				]
-			);
+			return error && [describeReady(error, reason.name, reason.shownAt)];
 	}
+}
+
+function describeReady(error: Origin, name: string | undefined, shownAt: Origin): string {
+	return name === undefined
+		? t('Set aside: the error at {0}, because the pods that can have logged it are ready.', placeOf(error))
+		: t('Set aside: the error at {0}, because {1} is ready at {2}.', placeOf(error), name, placeOf(shownAt));
 }
 
 /** That an exit is old does not show that its program has run since. */

@@ -32,7 +32,8 @@ export interface Beside {
 export type SetAsideReason =
 	| { readonly kind: 'too-old'; readonly endedAt: number; readonly newest: number }
 	| { readonly kind: 'other-cluster'; readonly own: string; readonly other: string }
-	| { readonly kind: 'ready'; readonly name: string; readonly shownAt: Origin };
+	/** Without a name, it is any pod that can have written the log. */
+	| { readonly kind: 'ready'; readonly name: string | undefined; readonly shownAt: Origin };
 
 /** The only place that lets the errors of a log not count. Without a reason they stay, whatever else is healthy. */
 export function findReasonToSetAside(log: ReadLog, beside: Beside): SetAsideReason | undefined {
@@ -133,7 +134,8 @@ function findLaterSuccess(log: ReadLog, beside: Beside): SetAsideReason | undefi
 		const { kind, metadata } = each.brief ?? each.object;
 		return names.has(`${kind} ${metadata.name}`) && (isAnyOrder || isShownAfter(each, log, beside));
 	});
-	return shown && { kind: 'ready', name: (shown.brief ?? shown.object).metadata.name, shownAt: shown.origin };
+	const name = writers.isAnyPod ? undefined : (shown?.brief ?? shown?.object)?.metadata.name;
+	return shown && { kind: 'ready', name, shownAt: shown.origin };
 }
 
 /** Whether the log goes on for long without any of its errors. */

@@ -5,6 +5,7 @@ import { readDeath } from '../../logs/process-death.ts';
 import { acrossRotations } from '../../logs/rotated-logs.ts';
 import type { Facts } from '../../model/facts.ts';
 import { isRow } from '../../model/kubernetes.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
 import type { SavedLog } from '../saved.ts';
 import { componentOfPodLog, isFailingPod } from './log-owners.ts';
 import {
@@ -15,7 +16,7 @@ import {
 	type ReadLog,
 	type SetAsideReason,
 } from './set-aside.ts';
-import { findCrashedPod } from './working-writers.ts';
+import { findCrashedPod, type Broken } from './working-writers.ts';
 
 export interface SetAsideLog extends ReadLog {
 	readonly reason: SetAsideReason;
@@ -26,13 +27,16 @@ export interface WeighedLogs {
 	readonly kept: readonly ReadLog[];
 	/** The checks of a host or a pod judge these. Their errors stay open if those find nothing. */
 	readonly judgedElsewhere: readonly ReadLog[];
+	/** Collected with the objects, and without an error that says more than those. Their errors stay open, too. */
+	readonly unexplained: readonly ReadLog[];
 	readonly setAside: readonly SetAsideLog[];
 }
 
 /** Sorts the logs by what becomes of their errors. */
 export function weighLogs(beside: Beside): WeighedLogs {
 	const { facts, broken } = beside;
-	const [kept, judgedElsewhere, setAside]: [ReadLog[], ReadLog[], SetAsideLog[]] = [[], [], []];
+	const [kept, judgedElsewhere, unexplained]: [ReadLog[], ReadLog[], ReadLog[]] = [[], [], []];
+	const setAside: SetAsideLog[] = [];
 	const rotated = acrossRotations(beside.logs.map(({ digest }) => digest));
 	const logs = beside.logs.map((log, index): ReadLog => {
 		const digest = rotated[index] ?? log.digest;
@@ -63,11 +67,20 @@ export function weighLogs(beside: Beside): WeighedLogs {
 		} else if (source.writer !== undefined && broken.pods.length > 0 && reasons.length === 0) {
 			// The cause of a failing row quotes its last error.
 			judgedElsewhere.push(log);
+		} else if (log.isFound && facts.savedObjects && !addsToObjects(digest, broken)) {
+			unexplained.push(log);
 		} else {
 			kept.push(log);
 		}
 	}
-	return { kept, judgedElsewhere, setAside };
+	return { kept, judgedElsewhere, unexplained, setAside };
+}
+
+/** A kubelet also logs that pods fail, which the objects show better. */
+function addsToObjects(log: LogDigest, broken: Broken): boolean {
+	const { program, ending, groups } = log;
+	const repeatsPods = program === 'kubelet' && broken.pods.length > 0;
+	return reasonsOf(log).length > 0 || ending === 'error' || (groups.length > 0 && !repeatsPods);
 }
 
 /** Whether the log has become a part of a host or a pod. A journal can have other lines, so its error must be among those. */

@@ -53,6 +53,8 @@ export interface WorkingWriters {
 	readonly objects: readonly KubeObject[];
 	/** They do so also if they were saved before the log. */
 	readonly isAnyOrder?: boolean;
+	/** It is not known which of them wrote the log. */
+	readonly isAnyPod?: true;
 }
 
 /** Only a fact about the same program counts. An application that works says nothing about etcd, a node or another pod. */
@@ -108,12 +110,11 @@ function findWorkingPods({ digest, isFound }: ReadLog, { pods }: Partial<Facts>,
 	}
 	const working = all.filter(pod => !isFailingPod(pod));
 	const goesOn = lastErrors.every(({ lineNumber }) => lineNumber !== tail.at(-1)?.lineNumber);
-	if (isCollected || (canBeOfApplication(digest) && (goesOn || covers(pods)))) {
-		return { objects: working, isAnyOrder: goesOn && canBeOfApplication(digest) };
+	const own = working.filter(({ metadata }) => program !== undefined && programInName(metadata.name) === program);
+	if (own.length === 0 && (isCollected || (canBeOfApplication(digest) && (goesOn || covers(pods))))) {
+		return { objects: working, isAnyOrder: goesOn && canBeOfApplication(digest), isAnyPod: true };
 	}
-	return {
-		objects: working.filter(({ metadata }) => program !== undefined && programInName(metadata.name) === program),
-	};
+	return { objects: own };
 }
 
 /** The only failing pod of a component. */

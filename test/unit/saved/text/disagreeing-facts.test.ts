@@ -109,7 +109,10 @@ describe('Beside a ready application', () => {
 			'level=error msg="dial tcp 10.96.4.4:5432: connect: connection refused"',
 			'level=info msg="connected"',
 		];
-		assert.equal((await inspectTexts({ 'pods.txt': pods, 'app.log': log })).code, 0);
+		const { code, report } = await inspectTexts({ 'pods.txt': pods, 'app.log': log });
+		assert.equal(code, 0);
+		assert.match(report.notes.join(), /Set aside: the error at app\.log:1, because the pods/);
+		assert.equal((await inspectTexts({ 'pods.txt': pods, 'app.log': log.slice(0, 1) })).code, 1);
 	});
 
 	it('the first line quotes the error of a command, but only points to a table', async () => {
