@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { explainOutdated } from './outdated-facts.ts';
 
 export function explainLoading(): string {
 	return t('The list is still being read.');
@@ -10,5 +11,5 @@ export function explainNotKept(): string {
 
 /** Whether a fact of a watched cluster is only on its way, and no request for it has failed. */
 export function isPending(gap: string): boolean {
-	return gap === explainLoading() || gap === explainNotKept();
+	return [explainLoading(), explainNotKept(), explainOutdated()].includes(gap);
 }

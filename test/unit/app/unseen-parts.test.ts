@@ -25,10 +25,10 @@ describe('What a diagnosis has not seen', () => {
 			failure: { message: 'No route.', isUnreachable: true },
 		};
 		const { text, report } = judgeRecorded('nodes/healthy', facts => facts.hosts.push(unread));
-		assert.match(text, /^etcd works\. .*worker-9/);
+		assert.match(text, /^Hosts that could not be read: worker-9\. etcd serves reads/);
 		const state = { ...report.state, healthy: 2, tolerates: 0 };
 		const weakened = toText({ ...report, state, kubernetes: { ...report.kubernetes, unreadyWorkloads: 2 } });
-		assert.match(weakened, /^.*One more failure.* 2 workloads .*worker-9/);
+		assert.match(weakened, /^.*worker-9.*One more failure.* 2 workloads /);
 	});
 
 	it('is no outage, if a host has no route to the majority', () => {
