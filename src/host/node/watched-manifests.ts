@@ -2,6 +2,7 @@ import { readdir, readlink, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { MiB } from '../../base/bytes.ts';
 import { readWithLimits } from '../../base/node/read-file.ts';
+import { walkFolder } from '../../base/node/walk-folder.ts';
 import { flagValues } from '../../config/parse/command-line.ts';
 import { yamlObjectOf } from '../etcd-setup.ts';
 import { nonEmptyText } from '../state/node-files.ts';
@@ -119,13 +120,14 @@ async function listK3sPaths({ words, root, directory }: Kubelet): Promise<string
 }
 
 /** In the order in which they apply; undefined if the folder cannot be read. */
-function listFiles(root: string, folder: string, extension: string): Promise<string[] | undefined> {
-	return readdir(root + folder, { recursive: true }).then(
-		names =>
-			names
-				.filter(name => name.endsWith(extension))
-				.sort()
-				.map(name => join(folder, name)),
-		() => undefined,
-	);
+async function listFiles(root: string, folder: string, extension: string): Promise<string[] | undefined> {
+	const files: string[] = [];
+	try {
+		for await (const { path } of walkFolder(root + folder, { signal: AbortSignal.timeout(readMs) })) {
+			files.push(path.slice(root.length));
+		}
+	} catch {
+		return undefined;
+	}
+	return files.filter(path => path.endsWith(extension));
 }
