@@ -14,7 +14,7 @@ const unquoted = {
 	inBrackets: /\[[\d ]*\]?|(?:(?! [\w.-]{1,253}:|\](?:[\s\]}",\\]|$))[^\n])*/y,
 };
 const patchedValue =
-	/\/(string)?data\/[^\s"'\\]{1,300}\\{0,7}["']?,? ?\\{0,7}["']?value\\{0,7}["']?: ?|\bvalue\\{0,7}"?: ?(?=[^\s{}]{1,2000}, ?\\{0,7}"path\\{0,7}": ?\\{0,7}"\/(string)?data\/)/gi;
+	/\/(string)?data\/[^\s"'\\]{1,300}(?=[\s"'\\])\\{0,7}["']?,? ?\\{0,7}["']?value\\{0,7}["']?: ?|\bvalue\\{0,7}"?: ?(?=[^\s{}]{1,2000}, ?\\{0,7}"path\\{0,7}": ?\\{0,7}"\/(string)?data\/)/gi;
 
 /** The field in YAML, with its indentation. */
 export const dataHeader = /^( {0,80}(?:- )?)(?:data|(stringData)):[ \t]*\r?$/m;

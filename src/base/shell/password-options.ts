@@ -42,7 +42,7 @@ const anyProgram = new RegExp(String.raw`(?<![\w.-])(?:${options.map(([programs]
 
 /** Commands that take a secret in the same way, whatever the program. */
 const ofAnyProgram = [
-	/--from-literal[= ]\\{0,7}["']?[\w.-]{1,253}=/g,
+	/(?<![^\s"'])--from-literal[= ]\\{0,7}["']?[\w.-]{1,253}=/g,
 	/\b(?:echo|printf) (?:-n )?(?=[^|\n]{1,300}\| ?(?:sudo )?(?:chpasswd|passwd|kinit|[^|\n]{1,200}--password-stdin))/g,
 ];
 

@@ -53,6 +53,8 @@ describe('A secret that a text names', () => {
 			...starts,
 			'password is is ',
 			'data:map[a:',
+			'--from-literal=a=',
+			'/data/avalue:',
 			'data:{a:',
 			'<a ',
 			'<a>',
@@ -60,8 +62,8 @@ describe('A secret that a text names', () => {
 			'redis-cli -a -',
 		]) {
 			const before = process.cpuUsage();
-			withoutSecretsIn(`secret @ ${part.repeat(200_000 / part.length)}`);
-			// About 20 ms. A quadratic pattern takes many seconds.
+			withoutSecretsIn(`secret @ ${part.repeat(400_000 / part.length)}`);
+			// About 50 ms. A quadratic pattern takes many seconds.
 			assert.ok(process.cpuUsage(before).user < 1_000_000, part);
 		}
 	});
