@@ -40,8 +40,9 @@ export async function makeLeader(cluster: Cluster, member: Member): Promise<void
 	}, `${member.name} to lead`);
 }
 
+/** The log is short, as in any older cluster, so a new member gets a copy of the leader's database. */
 async function withOrders(options: ClusterOptions = {}): Promise<Cluster> {
-	const cluster = await startCluster(options);
+	const cluster = await startCluster({ flags: ['--snapshot-count=10', '--snapshot-catchup-entries=5'], ...options });
 	await write(cluster, cluster.member(0), orders);
 	return cluster;
 }
