@@ -9,16 +9,18 @@ In general, 0 means success, 1 means that Quorum found a problem, and 2 means th
 |---|---|---|
 | \`diagnose\` | A finding at or above \`--fail-on\` (default: \`error\`), or a cause that says "act now" or "act now if" | No member, API server or host responded, or no check had data. Without a problem: most checks could not run\\*, or Kubernetes, etcd, a host or a file could not be read\\* |
 | \`inspect\` | The same. With a view such as \`keys\`: the file is damaged | No check had data. Without a problem: no known cause\\*, or a file was not read\\* |
-| \`lint\` | A finding at or above \`--fail-on\` | All relevant files are unreadable. Without a problem: one of them [could not be read](lint.md#files-that-are-not-checked)\\* |
+| \`lint\` | A finding at or above \`--fail-on\` | All relevant files are unreadable. Without a problem: one of them [could not be read](lint.md#files-that-are-not-checked)\\*, \`--migrate\` refused a file, or a running kubelet watches a file that would change |
 | \`lint --render\` | | The file is not valid YAML, or has no control plane |
 | \`upgrade-check\` | Something must be fixed before the upgrade | Without a problem: Quorum could not see enough |
 | \`events\`, \`capi describe\` | An event or an object at or above \`--fail-on\` | |
 | \`collect\` | | Nothing responded. The file is still saved |
 | any plan, also \`undelete --apply\` | The plan stopped at a step. You can resume it | The plan was refused or did not start |
-| \`recover assess\` | The data of a host is unknown | |
-| \`member list\` | A member is down | |
+| \`recover assess\` | The data of a host is unknown, or the copies differ | |
+| \`snapshot save\` | Also: the file was saved, but the members differ, or \`--keep\` could delete nothing safely | |
+| \`member list\` | A member is down, or the member lists differ | |
+| \`keys list\`, \`keys get\` | The endpoints are not one cluster | |
 | \`alarm list\` | An alarm is active | |
-| \`snapshot list\` | A snapshot is missing, changed or of another cluster | A record is unreadable |
+| \`snapshot list\` | A snapshot is missing, changed, of another cluster, or not confirmed by a majority | A record is unreadable |
 | \`plan list\` | | A journal is unreadable |
 | \`plan show\` | The plan is not completed | |
 
