@@ -5,7 +5,7 @@ import { hostCheck } from '../analysis/fault.ts';
 /** A plan that runs in an etcd pod can save a snapshot only in the data directory. There it takes space from etcd, and is lost with the data. */
 export default hostCheck({
 	id: 'host/snapshot-in-data-directory',
-	title: ofFiles.title,
+	title: 'Snapshot is still in the etcd data directory',
 	remedy: ofFiles.remedy,
 	severity: 'warning',
 	layer: 'host',
