@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { splitWords } from '../../src/base/shell/shell-words.ts';
 import { patchMemberData } from '../support/corrupt.ts';
+import { startOn } from '../support/kube-apiserver.ts';
 import { until } from '../support/operations.ts';
 import { runInProcess, type Printed } from '../support/run-in-process.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
@@ -127,6 +129,35 @@ describe('A recovery keeps each acknowledged key, or names it as a loss', functi
 		assert.deepEqual(await missingOf(orders), []);
 	});
 
+	it('finds no difference while clients write, and names a running member that is damaged', async () => {
+		await start();
+		await write(orders);
+		const done = new AbortController();
+		const writing = (async (): Promise<void> => {
+			const url = `${cluster.member('cp-1').clientUrl}/v3/kv/put`;
+			for (let count = 0; !done.signal.aborted; count++) {
+				const body = JSON.stringify({ key: btoa(`busy-${count}`), value: btoa('value') });
+				await fetch(url, { method: 'POST', body, signal: AbortSignal.timeout(30_000) }).then(each => each.text());
+				await setTimeout(200);
+			}
+		})();
+		const busy = await assess().finally(() => done.abort());
+		await writing;
+		assert.equal(busy.code, 0, busy.stdout);
+		assert.match(busy.stdout, /nothing to recover/);
+
+		await stop('cp-1');
+		damage('cp-1');
+		await startAgain('cp-1');
+		await cluster.etcdctl(['endpoint', 'health']);
+		const damaged = await assess();
+		assert.equal(damaged.code, 1, damaged.stdout);
+		assert.match(damaged.stdout, /member replace NAME[^]*cp-1: Its data differs from that of the majority/);
+		const plan = (await restore('--dry-run')).stdout;
+		assert.match(plan, /Save the database of cp-[23]/);
+		assertNamed(orders, plan);
+	});
+
 	it('lets the user choose in a tie, whatever the alarm says, and disarms it', async () => {
 		await start();
 		await write(orders);
@@ -233,7 +264,6 @@ describe('A recovery keeps each acknowledged key, or names it as a loss', functi
 
 	it('waits for disks that are not mounted, and does not start from a member with old data', async () => {
 		await start();
-		await write(['/registry/masterleases/192.0.2.7']);
 		await stop('cp-3');
 		await write(orders, ['cp-1', 'cp-2']);
 		await stop('cp-1', 'cp-2');
@@ -250,7 +280,39 @@ describe('A recovery keeps each acknowledged key, or names it as a loss', functi
 
 		await onBoth('mount --bind /var/lib/disk /var/lib/etcd');
 		assert.equal((await assess()).code, 0);
-		assert.match(await complete(await force()), /cannot stop the API servers at 192\.0\.2\.7/);
+		await complete(await force());
 		assert.deepEqual(await missingOf(orders), []);
+	});
+
+	it('has you stop an API server on another machine, which then serves what etcd has', async () => {
+		await start();
+		const storage = { endpoints: cluster.members.map(({ clientUrl }) => clientUrl), close: async () => undefined };
+		const flags = ['--advertise-address=192.0.2.7', '--endpoint-reconciler-type=lease'];
+		const server = await startOn(storage, { flags });
+		const create = (name: string): Promise<void> =>
+			server.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace: 'default' } });
+		try {
+			const hasLease = async (): Promise<boolean> =>
+				(await missingOf(['/registry/masterleases/192.0.2.7'])).length === 0;
+			await until(hasLease, 'the lease of the API server');
+			await stop('cp-1');
+			await cluster.etcdctl(['endpoint', 'health'], ['cp-2', 'cp-3']);
+			await server.restart();
+			for (const name of orders) await create(name);
+			await Promise.all(['cp-2', 'cp-3'].map(host => cluster.host(host).kill()));
+
+			const first = await recover('--lost', 'cp-2', '--lost', 'cp-3');
+			assert.match(first.stderr, /Stopped at step "Stop all API servers"/);
+			await server.stop();
+			const printed = await complete(first);
+			assert.match(printed, /cannot stop the API servers at 192\.0\.2\.7/);
+			assert.match(printed, /Writes that exist only on cp-., cp-./);
+			await server.start();
+			await create('later');
+			const cached = await server.request('GET', '/api/v1/namespaces/default/configmaps');
+			assert.deepEqual(JSON.stringify(cached).match(/orders-\d+|later/g), ['later']);
+		} finally {
+			await server.close();
+		}
 	});
 });

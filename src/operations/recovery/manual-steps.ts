@@ -14,6 +14,9 @@ export function manualRecoveryPage(cluster: string, survivors: readonly string[]
 		t(
 			'Select the member with the highest RAFT INDEX that is not a learner. It is the survivor. If a stopped member can have newer data, start it and compare first.',
 		),
+		t(
+			'If several members respond, run `etcdctl endpoint hashkv --rev=REVISION` on each, with the lowest of their revisions. If the hashes differ, select a member of the majority instead. Without one, compare their keys first.',
+		),
 		t('Stop all API servers, controller managers and schedulers. Their caches can be newer than the data.'),
 		t(
 			'Stop etcd on all hosts, and prevent it from starting. Turn off the hosts that you cannot log in to: together, they can form the old cluster again.',

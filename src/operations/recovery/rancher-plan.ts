@@ -1,4 +1,6 @@
+import { hostOf, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
+import type { Member } from '../../model/facts.ts';
 import { rancherSetting } from '../../model/rancher.ts';
 import type { Plan, Step } from '../plan.ts';
 import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
@@ -22,6 +24,7 @@ import { newTokenSteps, storedTokenFile, tokenSteps } from './rancher-token.ts';
 import { allUnchanged, readingsOf, unchanged, withSameMember, type Reading } from './changes/readings.ts';
 import { restorableNotes, type RestorableFile } from './restore-plan.ts';
 import { namesOf } from './step-parts.ts';
+import { isHostOf } from './stored-members.ts';
 
 type Order = Pick<PlanOrder, 'id' | 'createdAt' | 'cluster' | 'file' | 'deliberate'>;
 
@@ -36,7 +39,7 @@ export function rancherPlan(
 	assessments: readonly Assessment[],
 	{ file, deliberate, ...order }: Order,
 ): Plan | string {
-	const readings = readingsOf(assessments, deliberate);
+	const readings = readingsOf(assessments, way.stopsLeader ? [] : deliberate);
 	const content =
 		way.kind === 'start'
 			? planStart(servers, decision, readings)
@@ -82,16 +85,31 @@ function planStop(servers: readonly Server[], names: readonly string[], readings
 }
 
 /** The hosts and voters whose settings are not known, so that no command can be written for them. */
-function leftOutOf(servers: readonly Server[], { unlisted }: Decision, assessments: readonly Assessment[]): LeftOut[] {
+function leftOutOf(
+	servers: readonly Server[],
+	{ unlisted, comparison }: Decision,
+	assessments: readonly Assessment[],
+): LeftOut[] {
+	// A server that the plan stops can have the address of an earlier member.
+	const own = servers.flatMap(({ state }) => state.addresses);
+	const urlsOf = (members: readonly Member[]): Pick<LeftOut, 'clientUrls' | 'peerUrls'> => ({
+		clientUrls: [],
+		peerUrls: members.flatMap(({ peerUrls }) => peerUrls).filter(url => !isLoopback(url) && !own.includes(hostOf(url))),
+	});
 	const hosts = assessments
 		.filter(each => 'ssh' in each.host && !servers.some(({ assessed }) => assessed === each))
 		.filter(each => !isAssessed(each) || each.look?.state?.rancher?.role !== 'agent')
 		.map(each => ({
 			name: each.host.name,
 			reason: isAssessed(each) ? t('{0}: no server of K3s or RKE2 was found.', each.host.name) : undefined,
+			...urlsOf(comparison.members.filter(member => isHostOf(each, member))),
 		}));
-	const voters = unlisted.map(({ name }) => ({ name, reason: unlistedReason(name) }));
-	return [...hosts, ...voters].map(each => ({ ...each, clientUrls: [] }));
+	const voters = unlisted.map(member => ({
+		name: member.name,
+		reason: unlistedReason(member.name),
+		...urlsOf([member]),
+	}));
+	return [...hosts, ...voters];
 }
 
 function planReset(

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { compareContent } from '../../storage/analysis/copy-conflicts.ts';
-import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
+import { dataStateOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
 
 /** What a copy can show if etcd wrote while it was made. */
@@ -12,7 +12,6 @@ export function unusedMembers(
 	{ ranking }: Decision,
 	assessments: readonly Assessment[],
 ): string[] {
-	const revisionOf = (name: string | undefined) => ranking.find(({ host }) => host === name)?.rank.revision ?? '?';
 	return assessments.flatMap(each => {
 		const { name } = each.host;
 		if (!isAssessed(each)) {
@@ -34,22 +33,19 @@ export function unusedMembers(
 		if (kind === 'restore-snapshot') {
 			return [t('{0} has usable data (revision {1}). The snapshot replaces it.', name, rank.revision ?? '?')];
 		}
-		if (kind !== 'force-new-cluster' || name === from) {
-			return [];
-		}
 		const source = assessments.filter(isAssessed).find(({ host }) => host.name === from);
-		if (source?.host.isSource) {
-			return [t('{0} is not used: you have named {1} as the source.', name, source.host.name)];
-		}
-		const verdict = each.disk && source?.disk && compareContent(each.disk, source.disk);
-		return verdict?.isSame && !verdict.isPartial
-			? [t('{0} is not used: {1} has the same or later data (revision {2}).', name, from ?? '', revisionOf(from))]
-			: [
-					t(
-						'{0} is not used: {1} is as far or further in the log. Not all of their keys could be compared.',
-						name,
-						from ?? '',
-					),
-				];
+		return kind === 'force-new-cluster' && source && source !== each ? [whyNotSource(each, source)] : [];
 	});
+}
+
+function whyNotSource({ host: { name }, disk }: Assessed, source: Assessed): string {
+	const from = source.host.name;
+	if (source.host.isSource) {
+		return t('{0} is not used: you have named {1} as the source.', name, from);
+	}
+	const verdict = disk && source.disk && compareContent(disk, source.disk);
+	const revision = source.disk?.database?.revision ?? '?';
+	return verdict?.isSame && !verdict.isPartial
+		? t('{0} is not used: {1} has the same or later data (revision {2}).', name, from, revision)
+		: t('{0} is not used: {1} is as far or further in the log. Not all of their keys could be compared.', name, from);
 }

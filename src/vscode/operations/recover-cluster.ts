@@ -1,7 +1,7 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
 import { withSourceHost } from '../../operations/recovery/hosts-file.ts';
-import { demandRecovery, planOf, whyWithoutRecovery } from '../../operations/run/recover/recover.ts';
+import { adviceWithQuorum, demandRecovery, planOf, whyWithoutRecovery } from '../../operations/run/recover/recover.ts';
 import type { App } from '../app.ts';
 import { inspectHosts, showManualSteps } from './inspect-hosts.ts';
 import { chooseClusterHosts, type ClusterHosts } from './recovery-hosts.ts';
@@ -23,7 +23,8 @@ async function recover(app: App, given: ClusterHosts): Promise<PlanEnd | undefin
 	const { cluster, seen } = inspected;
 	const { saved, secrets, hosts } = cluster;
 	const [first] = seen.decision.ways;
-	if (first?.kind === 'choose-source' && seen.decision.choice?.hosts.length && !whyWithoutRecovery(seen)) {
+	const hasOtherAdvice = whyWithoutRecovery(seen) !== undefined || adviceWithQuorum(seen).length > 0;
+	if (first?.kind === 'choose-source' && seen.decision.choice?.hosts.length && !hasOtherAdvice) {
 		const source = await chooseSource(seen);
 		return source === undefined ? undefined : recover(app, { ...cluster, hosts: withSourceHost(hosts, source) });
 	}

@@ -164,6 +164,10 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 			['s3'],
 		);
 		assert.match(String(stepIds(planOf(all, 'force-new-cluster'))), /^fence-by-hand-s3,stop-s1,stop-s2,reset.*-s1$/);
+		const plan = planOf(all, 'force-new-cluster');
+		assert.ok(typeof plan !== 'string', String(plan));
+		const silent = { kind: 'etcd', endpoints: ['https://10.0.0.3:2380'], question: { name: 'silent' } };
+		assert.deepEqual(plan.steps[0]?.postcheck, silent);
 	});
 
 	for (const [name, command, expected] of [

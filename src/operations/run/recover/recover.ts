@@ -6,6 +6,7 @@ import { readDocument } from '../../../base/node/read-file.ts';
 import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
+import type { MemberDisk } from '../../../model/disk-facts.ts';
 import type { Plan } from '../../plan.ts';
 import { isAssessed, mayHaveLeader, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
@@ -223,7 +224,12 @@ export async function restorePlanOf(
 /** The hosts whose data is in conflict with a copy, so that a comparison with it does not show their keys. */
 function conflictingHosts({ assessments, decision }: Survey, copy: string | undefined): Assessed[] {
 	const { conflicts = [] } = decision.ranking.find(({ rank }) => rank.document === copy)?.rank ?? {};
-	return assessments.filter(isAssessed).filter(({ disk }) => disk && conflicts.includes(disk.document));
+	// A difference between members that are writing can come from the copy, but a key that is listed needlessly does no harm.
+	const mayDiffer = ({ database }: MemberDisk): boolean =>
+		database?.comparisons?.some(({ document, isSame }) => document === copy && !isSame) ?? false;
+	return assessments
+		.filter(isAssessed)
+		.filter(({ disk }) => disk && (conflicts.includes(disk.document) || mayDiffer(disk)));
 }
 
 /** The hosts with a database of this cluster, best first. */
