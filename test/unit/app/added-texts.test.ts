@@ -58,7 +58,7 @@ describe('A healthy pod of an unrelated application', () => {
 			assert.deepEqual([before.code, before.causes], [after.code, after.causes]);
 			for (const [way, joined] of Object.entries(join(basename(file), lines, healthyPod))) {
 				const result = await explainLines(basename(file), joined);
-				if (result.report.notes.some(note => note.startsWith('Set aside, because a later command succeeded'))) {
+				if (result.report.notes?.some(note => note.startsWith('Set aside, because a later command succeeded'))) {
 					assert.ok(way.startsWith('below') && lines.some(line => failedConnection.test(line)), way);
 				} else {
 					assertKept(alone, result, way);
