@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { MiB } from '../../src/base/bytes.ts';
+import { openEtcdPods } from '../../src/connect/members-of-pods.ts';
+import { PodClient } from '../../src/operations/run/pods/pod-client.ts';
+import { saveOnNode } from '../../src/operations/run/pods/snapshot.ts';
 import { diagnose, quorum, verdictOf } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { createEtcdPods, deleteEtcdPods, hostDataDir } from '../support/etcd-in-pods.ts';
@@ -116,8 +119,49 @@ describe('Plans with only a kubeconfig @release', function () {
 		assert.ok(stdout.includes(`The snapshot is ${hostDataDir}/${basename(path)} on node ${name}.`), stdout);
 		assert.match(stderr, /The structure is valid/);
 		assert.equal((await quorum(['inspect', path, 'check'])).code, 0);
-		assert.equal((await quorum(['snapshot', 'list'], { XDG_STATE_HOME: state() })).stdout, '');
+		assert.match(stderr, /Could not read the free space on node cp-\d: .*address not allowed/);
+
+		const listed = await quorum(['snapshot', 'list'], { XDG_STATE_HOME: state() });
+		const row = `not a backup yet  ${name}:${hostDataDir}/${basename(path)}\n`;
+		assert.deepEqual([listed.code, listed.stdout.includes(row)], [0, true], listed.stdout);
+		const json = await quorum(['snapshot', 'list', '--format', 'json'], { XDG_STATE_HOME: state() });
+		assert.deepEqual([json.code, json.stdout, json.stderr.includes(row)], [0, '', true], json.stderr);
+		const inspected = await quorum(['inspect', dirname(path), '--format', 'json']);
+		assert.match(inspected.stdout, new RegExp(`of snapshots in the etcd data directory: \\S+${basename(path)} \\(\\d`));
 		rmSync(path);
+	});
+
+	it('saves no snapshot on a node that is nearly full, but accepts one that the user has saved', async () => {
+		const { name, clientUrl, dataDir } = await follower();
+		const pods = await openEtcdPods({ file: server.kubeconfig() });
+		const signal = AbortSignal.timeout(60_000);
+		const client = new PodClient(pods, clientUrl, { timeoutMs: 10_000, signal });
+		const path = join(dataDir, 'saved.db');
+		const save = (availableBytes: number) => {
+			// A double of the kubelet's answer, because an API server is no proxy for a loopback address.
+			pods.cluster.client.json = async call => {
+				assert.equal(call.path, `/api/v1/nodes/${name}/proxy/stats/summary`);
+				return { node: { fs: { availableBytes } } };
+			};
+			const file = { path, node: name, hostPath: `${hostDataDir}/saved.db`, reader: 'etcdutl' } as const;
+			return saveOnNode(client, file, {
+				deadline: signal,
+				cancelled: signal,
+				timeoutMs: 30_000,
+				tell: () => undefined,
+			});
+		};
+		try {
+			await assert.rejects(save(100 * MiB), /The kubelet of cp-\d reports 100 MiB free, and 2[\d.]+ MiB is needed/);
+			assert.deepEqual([changes(), existsSync(path)], [[], false]);
+			await etcd.etcdctl(['snapshot', 'save', path], { endpoint: clientUrl });
+			assert.match(await save(100 * MiB), /exists on node/);
+			rmSync(path);
+			assert.match(await save(300 * MiB), /^Saved \S+ on node cp-\d\.$/);
+			rmSync(path);
+		} finally {
+			pods.cluster.close();
+		}
 	});
 
 	it('neither replaces a file on the node nor accepts a damaged one', async () => {

@@ -1,11 +1,13 @@
 import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
+import { folderOf } from '../../../base/host-paths.ts';
 import { t } from '../../../base/localize.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
+import { calls } from '../../../etcd/client/calls.ts';
 import { Json } from '../../../etcd/import/json.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
 import type { StepRun } from '../../executor.ts';
-import type { NodeFile } from '../../maintenance/node-snapshot.ts';
+import { spaceForSnapshot, type NodeFile } from '../../maintenance/node-snapshot.ts';
 import { change } from './changing-calls.ts';
 import type { PodClient } from './pod-client.ts';
 
@@ -33,8 +35,38 @@ export async function saveOnNode(client: PodClient, file: NodeFile, run: StepRun
 	if (await exists(file.path)) {
 		return t('{0} exists on node {1}, and was not replaced.', file.hostPath, file.node);
 	}
+	const space = await checkFreeSpace(client, file);
 	await change(client, ['snapshot', 'save', file.path], run);
-	return t('Saved {0} on node {1}.', file.hostPath, file.node);
+	return [t('Saved {0} on node {1}.', file.hostPath, file.node), ...space].join(' ');
+}
+
+/**
+ * The kubelet reports only its own disk, which kubeadm shares with etcd by default. Nothing shows whether it does here, so enough
+ * space there does not replace the manual step. Throws if there is too little, and returns a sentence if it is unknown.
+ */
+async function checkFreeSpace(client: PodClient, { node, hostPath }: NodeFile): Promise<string[]> {
+	const neededBytes = spaceForSnapshot(await client.call(calls.status));
+	let freeBytes: number;
+	try {
+		freeBytes = await client.readFreeBytes();
+	} catch (error) {
+		if (error instanceof ExpectedError) {
+			return [t('Could not read the free space on node {0}: {1}', node, error.message)];
+		}
+		throw error;
+	}
+	if (freeBytes < neededBytes) {
+		throw new ExpectedError(
+			t(
+				'No snapshot was saved, because it could fill the disk of etcd. The kubelet of {0} reports {1} free, and {2} is needed. Free space there, and resume the plan. If {3} is on another disk with enough space, run the command of this step yourself, and then resume the plan.',
+				node,
+				formatBytes(freeBytes),
+				formatBytes(neededBytes),
+				folderOf(hostPath),
+			),
+		);
+	}
+	return [];
 }
 
 /** Checks each page of the file. Its SHA-256 is checked only by a restore, or by Quorum on a copy. */
