@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { memberLockKey } from '../../src/operations/run/etcd/member-lock.ts';
 import { quorum, type Ran } from '../support/command-line.ts';
 import { divergedClusters, moveDataAside, orders, type Diverged } from '../support/diverged-clusters.ts';
@@ -208,6 +209,25 @@ describe('The gate before plans', function () {
 		assert.equal(last.code, 0, last.stderr);
 		assert.ok(!readdirSync(folder).includes('2.db') && readdirSync(folder).includes('4.db'), last.stderr);
 	});
+
+	for (const version of etcdVersions) {
+		it(`lets a healthy etcd ${version} prune its snapshots, under load and right after a compaction`, async () => {
+			const cluster = await startCluster({ version });
+			admin = await Administrator.of(cluster);
+			const folder = join(admin.folder, 'backups');
+			const save = async (name: string): Promise<void> => {
+				const ran = await admin.run(['snapshot', 'save', join(folder, name), '--keep', '1']);
+				assert.equal(ran.code, 0, ran.stderr);
+				assert.deepEqual(readdirSync(folder), [name]);
+			};
+			const load = cluster.startLoad(200);
+			await save('1.db');
+			await save('2.db');
+			await load.stop();
+			assert.equal((await admin.run(['compact'])).code, 0);
+			await save('3.db');
+		});
+	}
 
 	it('names the member that the hashes outvote, not those with the alarm, and disarms after the cure', async () => {
 		await enter('a damaged leader that has raised the alarm for the intact members');

@@ -67,8 +67,9 @@ export function addMemberPlan(state: ClusterState, name: string, peerUrl: string
 				: []),
 		],
 		steps: [...leadSteps(state, undefined), ...addSteps(state, name, peerUrl, state.members)],
+		// A single voter is what --force-new-cluster leaves.
 		losses:
-			voters(state).length === 1 && state.strayEndpoints?.length
+			voters(state).length === 1
 				? [
 						t(
 							'If the host of {0} has the data of a former member, writes that only it has are not in the cluster. Keep that directory.',

@@ -7,9 +7,10 @@ import { askAll } from '../../../etcd/client/ask.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { hashOf } from '../../../etcd/client/hash.ts';
 import { needsSecondLook } from '../../../etcd/client/probes.ts';
-import type { Facts } from '../../../model/facts.ts';
+import type { DataHash, Facts } from '../../../model/facts.ts';
 import { quorumOf } from '../../../model/members.ts';
 import { answersOf } from '../../../model/reply.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import { compare, type ComparedFacts } from '../../gate/compare.ts';
 import type { Comparison } from '../../gate/comparison.ts';
 import type { MemberReader } from './member-reader.ts';
@@ -29,13 +30,15 @@ const pauseMs = 500;
 const hashBaseMs = 10_000;
 const hashBytesPerMs = 20_000;
 
+const compacted = 'has been compacted';
+
 /** Reads what the checks that guard plans need from these endpoints, and runs them. Read-only. */
 export async function compareMembers(endpoints: readonly string[], how: Comparing): Promise<Comparison> {
 	const facts = await readFacts(endpoints, how);
 	const first = compare(facts);
 	// A change of members and a compaction reach one member after another.
 	const compactions = new Set(answersOf(facts.hashes).map(({ answer }) => answer.compactRevision));
-	const hasRaced = facts.hashes.some(reply => 'silence' in reply && /compacted/.test(reply.silence.message));
+	const hasRaced = facts.hashes.some(reply => 'silence' in reply && reply.silence.message.includes(compacted));
 	if (compactions.size <= 1 && !hasRaced && !first.differences.some(({ about }) => about === 'identity')) {
 		return first;
 	}
@@ -94,16 +97,30 @@ async function readHashes(facts: Pick<Facts, 'statuses' | 'memberLists'>, how: C
 	const revision = Math.min(...[...revisions.values()].sort((a, b) => b - a).slice(0, quorum));
 	const inTurn = oneAtATime();
 	return askAll(voters, ({ endpoint }) => {
-		const hash = async (): ReturnType<typeof hashOf> => {
+		const hash = async (): Promise<DataHash> => {
 			if (isLarge) {
 				how.tell?.(t('Comparing the data of {0} ({1})…', endpoint, formatBytes(largest)));
 			}
 			const client = how.open(endpoint, Math.ceil(hashBaseMs + largest / hashBytesPerMs));
-			return hashOf(client, revision, how.signal).finally(() => client.close());
+			return hashAt(client, revision, how.signal).finally(() => client.close());
 		};
 		// A member applies no writes while it calculates a hash.
 		return isLarge ? inTurn(hash) : hash();
 	});
+}
+
+/** Older versions hash the revision of the last compaction only if they are asked for their latest one. */
+async function hashAt(client: MemberReader, revision: number, signal: AbortSignal): Promise<DataHash> {
+	try {
+		return await hashOf(client, revision, signal);
+	} catch (error) {
+		const isCompacted = error instanceof ProbeError && error.message.includes(compacted);
+		const latest = isCompacted ? await hashOf(client, 0, signal) : undefined;
+		if (latest?.revision !== revision) {
+			throw error;
+		}
+		return { ...latest, hashRevision: revision };
+	}
 }
 
 async function withClients<T>(
