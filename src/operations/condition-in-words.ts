@@ -46,16 +46,6 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 			return question.memberId === undefined
 				? t('no member has an active {0} alarm', question.alarm)
 				: t('member {0} has no active {1} alarm', question.memberId, question.alarm);
-		case 'member-listed':
-			return listedInWords(memberInWords(question.member), question.isLearner);
-		case 'member-gone':
-			return t('member {0} is not in the member list', question.memberId);
-		case 'peer-urls':
-			return t('member {0} has the peer URLs {1}', question.memberId, question.peerUrls.join(', '));
-		case 'caught-up':
-			return caughtUpInWords(memberInWords(question.member), question.ratio);
-		case 'quorum-without':
-			return t('the cluster has quorum without member {0}', question.memberId);
 		case 'quota-at-least':
 			return t('the active space quota is at least {0} on {1}', formatBytes(question.bytes), where);
 		case 'same-data':
@@ -66,16 +56,41 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 			return t('{0} serves a certificate that does not expire soon', where);
 		case 'no-downgrade':
 			return t('no downgrade is in progress');
-		case 'same-members':
-			return t('the members are {0}', question.members.map(({ id }) => id).join(', '));
-		case 'not-voting':
-			return t('member {0} does not take part in the quorum', question.memberId);
 		case 'revision-at-least':
 			return t('the revision is at least {0} on {1}', question.revision, where);
 		case 'no-leader':
 			return t('no voter at {0} has a leader', where);
 		case 'silent':
 			return t('etcd does not respond at {0}', where);
+		default:
+			return membersInWords(question);
+	}
+}
+
+type MemberQuestion = Extract<
+	EtcdQuestion,
+	{
+		name:
+			'member-listed' | 'member-gone' | 'peer-urls' | 'caught-up' | 'quorum-without' | 'same-members' | 'not-voting';
+	}
+>;
+
+function membersInWords(question: MemberQuestion): string {
+	switch (question.name) {
+		case 'member-listed':
+			return listedInWords(memberInWords(question.member), question.isLearner);
+		case 'member-gone':
+			return t('member {0} is not in the member list', question.memberId);
+		case 'peer-urls':
+			return t('member {0} has the peer URLs {1}', question.memberId, question.peerUrls.join(', '));
+		case 'caught-up':
+			return caughtUpInWords(memberInWords(question.member), question.ratio);
+		case 'quorum-without':
+			return t('the cluster has quorum without member {0}', question.memberId);
+		case 'same-members':
+			return t('the members are {0}', question.members.map(({ id }) => id).join(', '));
+		case 'not-voting':
+			return t('member {0} does not take part in the quorum', question.memberId);
 	}
 }
 

@@ -88,11 +88,7 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 		throw new ExpectedError(t('Alarm {0} is not active.', 'NOSPACE'));
 	}
 	const { quotaBytes } = options;
-	passGate(state, 'nospace', [
-		'alarm',
-		'resolve',
-		...(quotaBytes === undefined ? [] : ['--quota', String(quotaBytes)]),
-	]);
+	passGate(state, 'nospace', resolveCommand(quotaBytes));
 	const members = membersToDefragment(state, []);
 	const revision = mustCompact(state) ? newestRevision(state) : undefined;
 	if (quotaBytes !== undefined) {
@@ -133,6 +129,10 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 		],
 		losses: revision === undefined ? [] : [compactionLoss(revision)],
 	});
+}
+
+function resolveCommand(quotaBytes: number | undefined): string[] {
+	return ['alarm', 'resolve', ...(quotaBytes === undefined ? [] : ['--quota', String(quotaBytes)])];
 }
 
 function usage(member: LiveMember): string {

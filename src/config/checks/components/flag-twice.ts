@@ -63,21 +63,25 @@ export default configCheck({
 			}
 		}
 		yield* judgeIssuers(root, around);
-		for (const { old, heir, name } of findBothNames(root, around)) {
-			const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', old.flag, name);
-			const problem = problemAtSettings([old, heir], message);
-			const fix = (old.text === heir.text ? removeRedundant : removeSetting)(t('Remove the old name'), old);
-			if (problem) {
-				yield {
-					...problem,
-					severity: 'error',
-					...(fix && { fix }),
-					...(heir.source && { formerCheck: 'config/etcd-flag-deprecated' }),
-				};
-			}
-		}
+		yield* judgeBothNames(root, around);
 	},
 });
+
+function* judgeBothNames(root: Site, around: Surroundings): Generator<Problem> {
+	for (const { old, heir, name } of findBothNames(root, around)) {
+		const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', old.flag, name);
+		const problem = problemAtSettings([old, heir], message);
+		const fix = (old.text === heir.text ? removeRedundant : removeSetting)(t('Remove the old name'), old);
+		if (problem) {
+			yield {
+				...problem,
+				severity: 'error',
+				...(fix && { fix }),
+				...(heir.source && { formerCheck: 'config/etcd-flag-deprecated' }),
+			};
+		}
+	}
+}
 
 /** Whether the earlier setting certainly has no effect. Tools that build a command line, such as kubeadm, can reorder it. */
 function isReplaced(earlier: Setting, later: Setting, { name, origin }: Component): boolean {
