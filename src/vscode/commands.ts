@@ -44,6 +44,7 @@ export const commands = {
 	showKey: () => import('./keys/key-commands.ts'),
 	watchKey: () => import('./keys/key-commands.ts'),
 	newKey: () => import('./keys/new-key.ts'),
+	undoKeys: () => import('./keys/undo-keys.ts'),
 	checkUpgrade: () => import('./kubeadm/check-upgrade.ts'),
 	fixForUpgrade: () => import('./kubeadm/upgrade-panel.ts'),
 	migrateKubeadm: () => import('./kubeadm/migrate-kubeadm.ts'),

@@ -19,7 +19,7 @@ import { digestRefusedWrites } from './refused-writes.ts';
 import { digestPodErrors, digestRunning } from './running-logs.ts';
 import { makeHosts } from './saved-hosts.ts';
 import { readRowLogs, readSavedPodLogs, readSavedSystemLogs } from './saved-pod-logs.ts';
-import type { ReadLog } from './set-aside.ts';
+import type { ReadLog } from './read-log.ts';
 
 /** Adds to the facts of the objects those of the outputs and files, and of the logs that have an owner. `now` is the time of collection. */
 export async function addEvidence(

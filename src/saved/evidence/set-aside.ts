@@ -5,16 +5,9 @@ import { findMessageTimes } from '../../logs/time/message-times.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { clusterIdOf, knownMembers } from '../../model/members.ts';
-import type { Origin, SavedLog, SavedObject } from '../saved.ts';
+import type { Origin, SavedObject } from '../saved.ts';
+import type { ReadLog } from './read-log.ts';
 import { findWorkingWriters, type Broken } from './working-writers.ts';
-
-/** A log of saved output, with its summary. */
-export interface ReadLog {
-	readonly source: SavedLog;
-	readonly digest: LogDigest;
-	/** A folder or an archive has it. Otherwise a person has named or pasted it. */
-	readonly isFound: boolean;
-}
 
 /** What else was saved. Times are milliseconds since 1970. */
 export interface Beside {

@@ -8,14 +8,8 @@ import { isRow } from '../../model/kubernetes.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import type { SavedLog } from '../saved.ts';
 import { componentOfPodLog, isFailingPod } from './log-owners.ts';
-import {
-	findError,
-	findReasonToSetAside,
-	incidentMs,
-	type Beside,
-	type ReadLog,
-	type SetAsideReason,
-} from './set-aside.ts';
+import type { ReadLog } from './read-log.ts';
+import { findError, findReasonToSetAside, incidentMs, type Beside, type SetAsideReason } from './set-aside.ts';
 import { findCrashedPod, type Broken } from './working-writers.ts';
 
 export interface SetAsideLog extends ReadLog {

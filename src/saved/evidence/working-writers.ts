@@ -11,7 +11,7 @@ import type { LogDigest } from '../../model/log-facts.ts';
 import type { Saved, SavedLog } from '../saved.ts';
 import { componentOfPodLog, findNode, isFailingPod, nameOfWriter } from './log-owners.ts';
 import { refusal } from './refused-writes.ts';
-import type { ReadLog } from './set-aside.ts';
+import type { ReadLog } from './read-log.ts';
 
 const ofNodes = /^(?:kubelet|containerd|crio|cri-dockerd)$/;
 

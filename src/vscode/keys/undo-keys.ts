@@ -7,7 +7,10 @@ import { performOnKeys } from './change-key.ts';
 import { openKeysAt } from './keys-of.ts';
 
 /** Opens the plan that brings back what an earlier plan has deleted or overwritten. */
-export async function undoKeys(app: App, cluster: string, planId: string): Promise<PlanEnd | undefined> {
+export async function undoKeys(app: App, cluster?: unknown, planId?: unknown): Promise<PlanEnd | undefined> {
+	if (typeof planId !== 'string') {
+		return undefined;
+	}
 	const place = await openKeysAt(app, cluster);
 	return (
 		place &&

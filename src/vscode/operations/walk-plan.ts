@@ -156,7 +156,7 @@ function undoButtons(app: App, part: PlanPart, { plan, saved }: Walk): Button[] 
 	if (!saved || !findKeyCall(plan)) {
 		return [];
 	}
-	const undo = async (): Promise<unknown> => (await import('../keys/undo-keys.ts')).undoKeys(app, saved.key, plan.id);
+	const undo = (): Thenable<unknown> => commands.executeCommand('quorum.undoKeys', saved.key, plan.id);
 	return [part.button(t('Undo…'), undo, { isRepeatable: true }), runbookButton(app, plan)];
 }
 
