@@ -3,7 +3,10 @@ import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf } from '../../src/engine/diagnose.ts';
 import '../../test/support/fail-on-bugs.ts';
 
-/** Errors of lint for a pod that runs a command line and can read all files of the node. */
+/** A component starts with these errors, and is then open to everyone. */
+const ofAccess = ['config/apiserver-authorization-off', 'config/kubelet-authorization-off'];
+
+/** Errors of lint that stop a pod which runs a command line and can read all files of the node. */
 export function lintErrors(line: string, version: string): string[] {
 	const [component = '', ...flags] = line.split(' ');
 	const container = {
@@ -20,5 +23,7 @@ export function lintErrors(line: string, version: string): string[] {
 	};
 	const options = { settings: defaultSettings, targets: {}, now: 0 };
 	const findings = findingsOf(lint([{ path: 'pod.yaml', text: JSON.stringify(pod) }], options).report);
-	return findings.filter(({ severity }) => severity === 'error').map(({ message }) => message);
+	return findings
+		.filter(({ severity, check }) => severity === 'error' && !ofAccess.includes(check))
+		.map(({ message }) => message);
 }
