@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { memberLockKey } from '../../src/operations/run/etcd/member-lock.ts';
 import { quorum, type Ran } from '../support/command-line.ts';
-import { divergedClusters, moveDataAside, orders, type Diverged } from '../support/diverged-clusters.ts';
+import { divergedClusters, makeLeader, moveDataAside, orders, type Diverged } from '../support/diverged-clusters.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { clusterIdOf, planIds, readPlan, until } from '../support/operations.ts';
 import { freePort } from '../support/ports.ts';
@@ -134,6 +134,7 @@ describe('Plans on a cluster whose members differ', function () {
 					['keys', 'put', orders[0], 'other'],
 					['alarm', 'disarm', '--alarm', 'CORRUPT'],
 					['member', 'add', 'm1', 'PEER_URL'],
+					['member', 'update', 'm1', 'PEER_URL'],
 					...['replace', 'remove'].flatMap(verb => cluster.members.map(({ name }) => ['member', verb, name])),
 				];
 				const tried = new Set(waiting.map(words => words.join(' ')));
@@ -228,6 +229,34 @@ describe('The gate before plans', function () {
 			await save('3.db');
 		});
 	}
+
+	it('frees space with a snapshot of the majority, and promotes no learner that may have copied the damage', async () => {
+		const quotaBytes = 2 * 1024 * 1024;
+		const cluster = await startCluster({ quotaBytes });
+		admin = await Administrator.of(cluster);
+		for (const key of orders) await cluster.etcdctl(['put', key, 'value']);
+		await cluster.corruptMember(0, Buffer.from('/orders/'), Buffer.from('/ordeXX/'));
+		await makeLeader(cluster, cluster.member(1));
+		await assert.rejects(cluster.fill({ bytes: 10 * quotaBytes, keys: 1, member: 1 }));
+		await until(async () => (await cluster.etcdctl(['alarm', 'list'])).includes('NOSPACE'), 'the alarm');
+		const file = join(admin.folder, 'before.db');
+		const resolved = await admin.run(['alarm', 'resolve', '--output', file]);
+		assert.equal(resolved.code, 0, resolved.stderr);
+		assert.match(resolved.stdout, /The plan keeps the data of m1 and m2/);
+		assert.match(await keysIn(file), /\/orders\/19/);
+		assert.deepEqual(
+			await keysAt(cluster, cluster.member(1).clientUrl).then(keys => orders.filter(key => !keys.includes(key))),
+			[],
+		);
+		await cluster.addLearner();
+		const refused = await admin.run(['member', 'promote', 'm3']);
+		assert.equal(refused.code, 2);
+		assert.deepEqual(printedCommands(refused)[0].slice(0, 3), ['member', 'remove', 'm0']);
+		const removed = await admin.run(printedCommands(refused)[0]);
+		assert.equal(removed.code, 0, removed.stderr);
+		const promoted = await admin.run(['member', 'promote', 'm3']);
+		assert.equal(promoted.code, 0, promoted.stderr);
+	});
 
 	it('names the member that the hashes outvote, not those with the alarm, and disarms after the cure', async () => {
 		await enter('a damaged leader that has raised the alarm for the intact members');

@@ -145,7 +145,7 @@ async function lockMembersFor(plan: Plan, runner: PlanRunner): Promise<() => Pro
 		return async () => undefined;
 	}
 	const { lockMembers } = await import('./etcd/member-lock.ts');
-	return lockMembers(plan, endpoint, await accessOf(runner.connection, runner.secrets));
+	return lockMembers(plan, endpoint, runner.connection, runner.secrets);
 }
 
 async function executeIn(journal: OpenJournal, before: Journal, runner: PlanRunner, host: PlanHost): Promise<PlanEnd> {

@@ -3,9 +3,12 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { encodeFields } from '../../../base/formats/protobuf.ts';
 import { t } from '../../../base/localize.ts';
 import { plain } from '../../../base/plain.ts';
+import { accessOf, type Secrets } from '../../../connect/connect.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
-import type { Access } from '../../../net/access.ts';
+import type { Connection } from '../../../etcd/connection/connection.ts';
+import { liveMembers } from '../../cluster-state.ts';
 import type { Plan } from '../../plan.ts';
+import { readClusterState } from '../cluster-state.ts';
 import { ClusterBusy } from '../plan-lock.ts';
 import { ClusterClient } from './executor.ts';
 
@@ -16,12 +19,22 @@ export const memberLockKey = 'quorum/member-change';
 const leaseSeconds = 15;
 const renewMs = 3000;
 const callMs = 3000;
+const roomBytes = 64 * 1024;
 
 /**
  * Allows one change of members at a time, also from other machines: a key with a short lease. Returns a function that releases
  * it. Throws `ClusterBusy` if another plan holds it. If etcd takes no writes, the plan goes on without it.
  */
-export async function lockMembers(plan: Plan, endpoint: string, access: Access): Promise<() => Promise<void>> {
+export async function lockMembers(
+	plan: Plan,
+	endpoint: string,
+	connection: Connection,
+	secrets: Secrets,
+): Promise<() => Promise<void>> {
+	if (!(await hasRoom(connection, secrets))) {
+		return async () => undefined;
+	}
+	const access = await accessOf(connection, secrets);
 	const send = async <T>(call: Call<T>): Promise<T | undefined> => {
 		const budget = { timeoutMs: callMs, signal: AbortSignal.timeout(callMs) };
 		const client = new ClusterClient(endpoint, access, budget, plan.cluster.id);
@@ -62,6 +75,19 @@ export async function lockMembers(plan: Plan, endpoint: string, access: Access):
 		clearInterval(renewal);
 		return revoke();
 	};
+}
+
+/** A write to a member that is at its quota would raise the NOSPACE alarm. False also if no member responds. */
+async function hasRoom(connection: Connection, secrets: Secrets): Promise<boolean> {
+	try {
+		const state = await readClusterState(connection, secrets, callMs, new AbortController().signal);
+		return liveMembers(state).every(({ status, quotaBytes = Infinity }) => status.dbSizeBytes + roomBytes < quotaBytes);
+	} catch (error) {
+		if (error instanceof ExpectedError) {
+			return false;
+		}
+		throw error;
+	}
 }
 
 const grantCall: Call<bigint> = {
