@@ -95,6 +95,8 @@ async function pick<T extends string>(texts: readonly T[]): Promise<T | undefine
 
 export async function addMember(state: ClusterState): Promise<Plan | undefined> {
 	const { addMemberPlan } = await import('../../operations/maintenance/members.ts');
+	// Before the questions, so that the user types nothing for a plan that is refused.
+	(await import('../../operations/gate/gate.ts')).passGate(state, 'member-add');
 	(await import('../../operations/maintenance/by-installation.ts')).assertMayAdd(state);
 	const title = t('Add a member');
 	const name = await askName(title);
