@@ -91,7 +91,9 @@ describe('The Kubernetes objects of a recording', () => {
 		const dropped = paths.filter(path => {
 			// Without a parent in the source, a key or value is that of a taint or a selector.
 			const spec = { taints: path.reduceRight<unknown>((inner, step) => ({ [step]: inner }), 'kept') };
-			const objects = [pod(spec, { labels: { component: 'etcd' } })];
+			// Elsewhere, the name of a user can have a password in it.
+			const request = { apiVersion: 'certificates.k8s.io/v1', metadata: { name: 'csr' }, ...spec.taints };
+			const objects = [path.at(-1) === 'username' ? request : pod(spec, { labels: { component: 'etcd' } })];
 			return !JSON.stringify(withoutFreeFormValues({ pods: { served: true, objects } })).includes('kept');
 		});
 		assert.deepEqual(dropped, []);
