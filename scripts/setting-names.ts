@@ -3,7 +3,7 @@ import { kubernetesComponents, kubernetesFlagNames } from '../src/config/schema/
 import { kubernetesGateNames } from '../src/config/schema/flags/kubernetes-gates.ts';
 import { allowedValues } from '../src/config/schema/flags/kubernetes-values.ts';
 
-export const settingNamesPath = 'src/logs/rules/setting-names.json';
+export const settingNamesPath = 'src/logs/setting-names.json';
 
 /** The names in the tables of lint, for the log rules, which cannot import those. Each list is one text of words. */
 export function settingNames(): string {

@@ -1,12 +1,12 @@
-import { startsReason } from './ordinary-words.ts';
+import { startsReason } from './secret-forms/ordinary-words.ts';
 import { withoutRandomWords } from './random-words.ts';
-import { dataHeader, withoutQuotedData } from './secret-data.ts';
+import { dataHeader, withoutQuotedData } from './secret-forms/secret-data.ts';
 import { withoutPasswordOptions } from './shell/password-options.ts';
 import { withoutArguments } from './shell/quoted-arguments.ts';
-import { withoutStatedSecrets } from './stated-secrets.ts';
-import { endOf, replaceSpans, valueAt, withFurtherWords, type Span } from './value-span.ts';
+import { withoutStatedSecrets } from './secret-forms/stated-secrets.ts';
+import { endOf, replaceSpans, valueAt, withFurtherWords, type Span } from './secret-forms/value-span.ts';
 import { withoutVendorTokens } from './vendor-tokens.ts';
-import { withoutXmlSecrets } from './xml-secrets.ts';
+import { withoutXmlSecrets } from './secret-forms/xml-secrets.ts';
 
 export const removed = '(removed)';
 

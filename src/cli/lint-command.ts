@@ -189,7 +189,7 @@ async function replaceText(
 ): Promise<boolean> {
 	const { path } = source;
 	if (await watched.has(path)) {
-		const { describeWithheldChange } = await import('./withheld-change.ts');
+		const { describeWithheldChange } = await import('./node/withheld-change.ts');
 		notify(...describeWithheldChange(source, after, option));
 		return false;
 	}

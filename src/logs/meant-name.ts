@@ -1,5 +1,5 @@
 import { nearest } from '../base/nearest.ts';
-import names from './rules/setting-names.json' with { type: 'json' };
+import names from './setting-names.json' with { type: 'json' };
 
 /** `value`: an item of a list, such as an admission plugin, or one of the few values that a flag allows. */
 export type NameKind = 'flag' | 'gate' | 'value';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { flag, number, text, texts, type Infer } from '../base/schema.ts';
-import { nodeSnapshotShape } from './node-snapshots.ts';
+import { nodeSnapshotShape } from './shapes/node-snapshots.ts';
 import { member } from './values.ts';
 import { shownDistribution } from './log-facts.ts';
 

@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { isSecuritySetting } from '../model/security-settings.ts';
+import { isSecuritySetting } from './security-settings.ts';
 
 /**
  * What to do about a name that a program does not know. `meant` is its near match. Undefined if there is none, and the

@@ -25,7 +25,6 @@ class Administrator {
 		return new Administrator(cluster, await clusterIdOf(cluster));
 	}
 
-	/** Later options override earlier ones, as those of a printed command must. */
 	start([command = '', ...rest]: readonly string[]): Promise<Ran> {
 		const verbs = ['compact', 'defrag'].includes(command) ? [] : rest.splice(0, 1);
 		return quorum([command, ...verbs, ...this.#access, '--timeout', '2s', ...rest], { XDG_STATE_HOME: this.folder });
@@ -283,6 +282,26 @@ describe('The gate before plans', function () {
 			const refused = await admin.start(words);
 			assert.equal(refused.code, 2);
 			assert.match(refused.stderr, /quorum recover assess/);
+		}
+	});
+
+	it('makes no plan for the endpoints of two clusters, and lists thousands of keys that differ', async () => {
+		admin = await Administrator.of(await startCluster());
+		const other = await startCluster({ size: 1, token: 'other' });
+		try {
+			await other.fill({ bytes: 4000, valueBytes: 1 });
+			for (const words of [['defrag'], ['snapshot', 'save'], ['member', 'remove', 'm2']]) {
+				const refused = await admin.start([...words, '--endpoints', other.endpoints[0]]);
+				assert.equal(refused.code, 2);
+				assert.match(refused.stderr, new RegExp(`${other.endpoints[0]}\\)? belongs to cluster`));
+				assert.ok(
+					printedCommands(refused).some(printed => printed[3] === other.endpoints[0]),
+					refused.stderr,
+				);
+				assert.equal(/\(4000\): .*, 3950 more\./.test(refused.stderr), words[0] !== 'defrag', refused.stderr);
+			}
+		} finally {
+			await other.close();
 		}
 	});
 

@@ -11,7 +11,7 @@ import { findDifferences, isChanged, isKeyQuoted, isValueQuoted } from './differ
 import type { LeadSource, Part } from './lead-source.ts';
 import { toDifferenceItem } from './lead-words.ts';
 import { findTrouble, type Trouble } from './trouble.ts';
-import { isSecuritySetting } from '../../model/security-settings.ts';
+import { isSecuritySetting } from '../../procedures/security-settings.ts';
 import { findMeantName } from '../../logs/meant-name.ts';
 
 /** The settings that can lead to each kind of error, if the error names none. */

@@ -1,5 +1,5 @@
 import { maskHosts } from '../../host/mask/mask-state.ts';
-import { withListedKubeadmValues } from '../../kubernetes/analysis/listed-kubeadm-fields.ts';
+import { withListedKubeadmValues } from '../../kubernetes/analysis/listed/listed-kubeadm-fields.ts';
 import { withoutFreeFormValues } from '../../kubernetes/analysis/recorded-values.ts';
 import { anonymize } from '../../report/anonymize.ts';
 import { printRecording, recordingOf } from '../../report/recording.ts';

@@ -1,5 +1,5 @@
-import { startsSentence } from '../ordinary-words.ts';
-import { isQuoted, replaceSpans, valueAt } from '../value-span.ts';
+import { startsSentence } from '../secret-forms/ordinary-words.ts';
+import { isQuoted, replaceSpans, valueAt } from '../secret-forms/value-span.ts';
 
 /** Between two arguments: spaces, the end of a line of a script, or the punctuation of a list. */
 const gap = String.raw`(?: {1,8}(?:\\\r?\n\s{0,80})?|\\{0,7}["'], ?(?=\\{0,7}["'])|\r?\n {0,80}- )`;

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { OptionsRequired, waysToChoose } from '../../operations/recovery/options-required.ts';
+import { OptionsRequired, waysToChoose } from '../../operations/recovery/choices/options-required.ts';
 import type { Survey } from '../../operations/run/recover/recover.ts';
 import { withConnectionFlags } from '../flags.ts';
 import { withOperationFlags } from './flags.ts';

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { localCommand } from '../../base/shell/local-command.ts';
-import { OptionsRequired, type WayForward } from '../../operations/recovery/options-required.ts';
+import { OptionsRequired, type WayForward } from '../../operations/recovery/choices/options-required.ts';
 import { resumedOptions } from './operate.ts';
 import type { HostsFlags } from './survey-hosts.ts';
 

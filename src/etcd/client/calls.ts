@@ -8,6 +8,16 @@ export interface Call<T> {
 	read(answer: Message): T;
 }
 
+interface KeyPage {
+	readonly pairs: readonly { readonly key: Uint8Array; readonly changedAt: number }[];
+	readonly hasMore: boolean;
+	/** Of all keys from the first one. */
+	readonly count: number;
+}
+
+/** Below the number of fields that a response may have. */
+const pageKeys = 1900;
+
 /** As `range_end`: all keys from the first one. */
 const toTheEnd = Uint8Array.of(0);
 
@@ -42,6 +52,16 @@ export const calls = {
 		path: '/etcdserverpb.KV/Range',
 		request: encodeFields({ 1: Uint8Array.of(0), 2: toTheEnd, 4: revision, 7: true, 9: true }),
 		read: answer => answer.int(4),
+	}),
+	/** The names of keys, for a plan that finds different data. Serializable, so that a member without quorum responds. */
+	keysFrom: (revision: number, from: Uint8Array): Call<KeyPage> => ({
+		path: '/etcdserverpb.KV/Range',
+		request: encodeFields({ 1: from, 2: toTheEnd, 3: pageKeys, 4: revision, 7: true, 8: true }),
+		read: answer => ({
+			pairs: answer.messages(2).map(pair => ({ key: pair.bytes(1), changedAt: pair.int(3) })),
+			hasMore: answer.bool(3),
+			count: answer.int(4),
+		}),
 	}),
 	/** The time when Kubernetes created it distinguishes clusters with the same ID. The only value that is ever requested. */
 	firstNamespace: {

@@ -1,6 +1,6 @@
 import { absolutePath } from '../../base/host-paths.ts';
 import type { EtcdFolder, HostComponent, HostState } from '../../model/host.ts';
-import { isNodeSnapshotName, type NodeSnapshot } from '../../model/node-snapshots.ts';
+import { isNodeSnapshotName, type NodeSnapshot } from '../../model/shapes/node-snapshots.ts';
 import { findMissingMount } from '../data-directory.ts';
 import { setupOf } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';

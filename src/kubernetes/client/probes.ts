@@ -33,7 +33,7 @@ import { t } from '../../base/localize.ts';
 import { configDocumentsOf, parseFile, parseFiles, specsOf } from '../../config/parse/index.ts';
 import { cacheSampleOf } from './cache-sample.ts';
 import { failedLists, listAgain } from './storage-reads.ts';
-import { readKubeletAccesses } from './kubelet-access.ts';
+import { readKubeletAccesses } from './kubelets/kubelet-access.ts';
 
 export function listProbes(lists: Lists): ListProbes {
 	const entries = resourceNames.map(name => [name, onceForRun(signal => lists.all(kubernetesResources[name], signal))]);

@@ -2,7 +2,7 @@ import { readKinds } from '../../app/browse/kinds.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { lineCleaner } from '../../base/secrets.ts';
-import { listedSettingsOf } from '../../kubernetes/analysis/listed-settings.ts';
+import { listedSettingsOf } from '../../kubernetes/analysis/listed/listed-settings.ts';
 import { recordedObject } from '../../kubernetes/analysis/recorded-values.ts';
 import { removeSecrets } from '../../kubernetes/client/held-objects.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';

@@ -5,7 +5,7 @@ import { component, health, savedLine } from './host-component-shape.ts';
 import { hostConnection } from './host-connection-shape.ts';
 import { rancherShape } from './host-rancher-shape.ts';
 import { sqliteShape } from '../disk-facts.ts';
-import { nodeSnapshotShape } from '../node-snapshots.ts';
+import { nodeSnapshotShape } from './node-snapshots.ts';
 import { certificate, member } from '../values.ts';
 
 /** The parts of a host that can be unreadable. */

@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { ActionStep } from '../../model/action.ts';
 import type { Status } from '../../model/facts.ts';
-import { nodeSnapshotName } from '../../model/node-snapshots.ts';
+import { nodeSnapshotName } from '../../model/shapes/node-snapshots.ts';
 import { nameOrId, type ClusterState, type LiveMember, type MemberPod } from '../cluster-state.ts';
 import type { EtcdCall } from '../etcd-call.ts';
 import { etcdctl } from '../etcdctl.ts';

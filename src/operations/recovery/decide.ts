@@ -30,7 +30,7 @@ import {
 	otherDatabaseLosses,
 	unreadLosses,
 } from './losses.ts';
-import { findDispute, findDoubts, type SourceChoice } from './source-choice.ts';
+import { findDispute, findDoubts, type SourceChoice } from './choices/source-choice.ts';
 import { isHostOf, membersOf } from './stored-members.ts';
 import { emptyMajorityOf, unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
 import { wrongHostsOf } from './wrong-hosts.ts';

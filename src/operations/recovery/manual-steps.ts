@@ -15,7 +15,7 @@ export function manualRecoveryPage(cluster: string, survivors: readonly string[]
 			'Select the member with the highest RAFT INDEX that is not a learner. It is the survivor. If a stopped member can have newer data, start it and compare first.',
 		),
 		t(
-			'If several members respond, run `etcdctl endpoint hashkv --rev=REVISION` on each, with the lowest of their revisions. If the hashes differ, select a member of the majority instead. Without one, compare their keys first.',
+			'If several members respond, run `etcdctl endpoint hashkv --cluster --rev=REVISION` with the lowest of their revisions. If the hashes differ, select a member of the majority instead. Without one, compare their keys first.',
 		),
 		t('Stop all API servers, controller managers and schedulers. Their caches can be newer than the data.'),
 		t(

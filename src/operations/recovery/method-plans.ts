@@ -3,7 +3,7 @@ import { stillSaved } from '../premises.ts';
 import { canStart } from '../../storage/analysis/disk-comparison.ts';
 import type { Plan, PlanAccess, PlanCluster, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
-import { otherApiServerSteps } from './api-servers.ts';
+import { otherApiServerSteps } from '../api-servers.ts';
 import { corruptAlarmsOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import { walBytes } from './check-step.ts';
 import { restartStep } from './control-plane-steps.ts';

@@ -144,7 +144,7 @@ async function lockMembersFor(plan: Plan, runner: PlanRunner): Promise<() => Pro
 	if (endpoint === undefined || plan.hosts || runner.executors) {
 		return async () => undefined;
 	}
-	const { lockMembers } = await import('./etcd/member-lock.ts');
+	const { lockMembers } = await import('./executors.ts');
 	return lockMembers(plan, endpoint, runner.connection, runner.secrets);
 }
 

@@ -14,6 +14,8 @@ import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
+export { lockMembers } from './etcd/member-lock.ts';
+
 /** Everything that can change a cluster, by kind of action. A test ensures that only the plan runner imports this file. */
 export async function openExecutors(
 	connection: Connection,

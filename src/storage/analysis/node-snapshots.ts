@@ -1,6 +1,6 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
-import type { NodeSnapshot } from '../../model/node-snapshots.ts';
+import type { NodeSnapshot } from '../../model/shapes/node-snapshots.ts';
 
 /** `owner` names the host or the member. */
 export function nodeSnapshotsInWords(owner: string, snapshots: readonly NodeSnapshot[]): string {

@@ -2,7 +2,7 @@ import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { isNodeSnapshotName, type NodeSnapshot } from '../../model/node-snapshots.ts';
+import { isNodeSnapshotName, type NodeSnapshot } from '../../model/shapes/node-snapshots.ts';
 import { parseWalName } from '../format/wal/wal-log.ts';
 import { findK3sData, isFolder, SeveralCandidates } from './candidates.ts';
 import { sqliteDatabaseOf } from './sqlite-files.ts';

@@ -5,13 +5,13 @@ import { isLiveManifest } from '../../config/editor/live-manifest.ts';
 import type { ParsedFile } from '../../config/parse/index.ts';
 import type { App } from '../app.ts';
 import { findFinding } from '../findings/find-finding.ts';
-import { manifestKnowledgeOf } from '../language/manifest-knowledge.ts';
+import { manifestKnowledgeOf } from '../language/restart/manifest-knowledge.ts';
 import {
 	confirmRestart,
 	describeUnknownQuorum,
 	mayRestartPod,
 	type ManifestKnowledge,
-} from '../language/restart-question.ts';
+} from '../language/restart/restart-question.ts';
 import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
 /**

@@ -15,7 +15,7 @@ import type { ReadCertificates } from './certificates-beside.ts';
 import { FileFindings } from './file-findings.ts';
 import { Fixes } from './fixes.ts';
 import { registerForOurLanguages } from './ours.ts';
-import type { ManifestKnowledge } from './restart-question.ts';
+import type { ManifestKnowledge } from './restart/restart-question.ts';
 import { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 import { VersionStatus } from './version-status.ts';

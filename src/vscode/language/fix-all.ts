@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { fixFile } from '../../config/lint/fix-files.ts';
 import { replacement } from './code-actions.ts';
 import { lintOptions } from './finding-diagnostics.ts';
-import { confirmRestart, mayRestartPod, type ManifestKnowledge } from './restart-question.ts';
+import { confirmRestart, mayRestartPod, type ManifestKnowledge } from './restart/restart-question.ts';
 import type { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 import { whyUnsafeToSave } from './unsafe-to-save.ts';

@@ -16,7 +16,7 @@ import { memoize } from '../../base/memoize.ts';
 import type { FileFindings } from './file-findings.ts';
 import { diagnosticOf } from './finding-diagnostics.ts';
 import { isOurs } from './ours.ts';
-import type { ManifestKnowledge } from './restart-question.ts';
+import type { ManifestKnowledge } from './restart/restart-question.ts';
 import type { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 
@@ -79,7 +79,7 @@ export class Fixes implements CodeActionProvider {
 	/** Applies a quick fix to a manifest if the user accepts the restart of its pod. */
 	async applyToManifest(edit: unknown, version: unknown): Promise<void> {
 		if (edit instanceof WorkspaceEdit) {
-			await (await import('./restart-question.ts')).applyAfterQuestion(edit, version, this.#manifests);
+			await (await import('./restart/restart-question.ts')).applyAfterQuestion(edit, version, this.#manifests);
 		}
 	}
 
@@ -119,7 +119,7 @@ export class Fixes implements CodeActionProvider {
 		if (isOld) {
 			actions.push(...migrationsOf(document, file, others, Fixes.migrate));
 		}
-		const { mayRestartPod, withRestartQuestion } = await import('./restart-question.ts');
+		const { mayRestartPod, withRestartQuestion } = await import('./restart/restart-question.ts');
 		const isLive = memoize((changed: TextDocument) => mayRestartPod(changed, this.#manifests));
 		const offered = [...(await disabledIfUnsafe(document, actions)), ...elsewhere];
 		const asking = await Promise.all(offered.map(action => withRestartQuestion(action, Fixes.askCommand, isLive)));

@@ -4,7 +4,7 @@ import type { ReadCertificates } from './certificates-beside.ts';
 import { ClusterLens } from './cluster-lens.ts';
 import { registerEditing } from './editing.ts';
 import { registerLogFindings } from './log-findings.ts';
-import { manifestKnowledgeOf } from './manifest-knowledge.ts';
+import { manifestKnowledgeOf } from './restart/manifest-knowledge.ts';
 import { isOwnMarker } from './marker.ts';
 import { registerForOurLanguages } from './ours.ts';
 import type { Understood } from './understood.ts';

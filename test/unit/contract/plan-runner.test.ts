@@ -12,7 +12,7 @@ const imports = globSync('src/**/*.ts').flatMap(file =>
 
 /** Only these files can change a cluster, and only the executors import them. */
 const changing =
-	/^src\/operations\/run\/(etcd|ssh|kubernetes|pods)\/(change-keys|changing-calls|client-node|executor|reapply|restore-object|snapshot|ssh-executor)\.ts$/;
+	/^src\/operations\/run\/(etcd|ssh|kubernetes|pods)\/(change-keys|changing-calls|client-node|executor|member-lock|reapply|restore-object|snapshot|ssh-executor)\.ts$/;
 const executors = 'src/operations/run/executors.ts';
 
 describe('The plan runner', () => {
@@ -26,7 +26,7 @@ describe('The plan runner', () => {
 
 	it('is the only one that opens executors', () => {
 		const openers = imports.filter(({ to }) => to === executors).map(({ from }) => from);
-		assert.deepEqual(openers, ['src/operations/run/execute-plan.ts']);
+		assert.deepEqual([...new Set(openers)], ['src/operations/run/execute-plan.ts']);
 	});
 
 	it('has the only list of calls that are not read-only; clients refuse others than those in their lists', () => {

@@ -41,6 +41,8 @@ const notProposed: Readonly<Record<string, string>> = {
 	'etcd/term-growing': 'The flag is not reported, and does not repair the network.',
 	'etcd/weak-tls': 'etcd refuses these versions by default, so a proxy is the cause.',
 	'kubernetes/api-endpoints-differ': needsAddress,
+	'kubernetes/apiserver-authorization-off': 'It locks out the clients that have no role yet.',
+	'kubernetes/control-plane-pods-differ': 'The value can be another one on each node.',
 	'kubernetes/cache-newer-than-etcd': 'These are flags of the next restore.',
 	'kubernetes/etcd-client-auth-off': locksOut,
 	'kubernetes/events-fill-storage': 'The running value is not known, and the events are the evidence of their source.',

@@ -3,7 +3,7 @@ import { etcdFlagNames } from '../../../src/config/schema/etcd/etcd-flags.ts';
 import { kubernetesFlagNames } from '../../../src/config/schema/flags/kubernetes-flags.ts';
 import { explainError } from '../../../src/logs/explain.ts';
 import type { Finding } from '../../../src/model/finding.ts';
-import { isSecuritySetting } from '../../../src/model/security-settings.ts';
+import { isSecuritySetting } from '../../../src/procedures/security-settings.ts';
 import { installations } from '../../support/installations.ts';
 import { readSourceTexts } from '../../support/source-texts.ts';
 import { afterFix } from '../config/after-fix.ts';

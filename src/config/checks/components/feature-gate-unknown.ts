@@ -6,7 +6,7 @@ import { kubeadmGates } from '../../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../../schema/targets.ts';
 import { asRemoved, asUnknown, isTypo, schemaGapOf } from '../../schema/coverage.ts';
 import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
-import { isSecuritySetting } from '../../../model/security-settings.ts';
+import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 /** kubeadm rejects unknown feature gates, including those that were removed in the last release. */
 export default configCheck({

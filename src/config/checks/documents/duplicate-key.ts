@@ -6,7 +6,7 @@ import type { ConfigNode } from '../../../model/facts.ts';
 import type { Outcome, Problem, Severity } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
-import { isSecuritySetting } from '../../../model/security-settings.ts';
+import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 /** Strict parsers reject duplicate keys. Others use only one of them, usually the last. */
 export default configCheck({

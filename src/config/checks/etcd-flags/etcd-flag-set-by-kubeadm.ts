@@ -9,7 +9,7 @@ import { unknown } from '../../kubeadm/value.ts';
 import { settingOf } from '../../schema/components.ts';
 import { findUnmountedPaths } from '../../schema/etcd/etcd-mounts.ts';
 import { findMemberListProblems } from '../../schema/etcd/initial-cluster.ts';
-import { isSecuritySetting } from '../../../model/security-settings.ts';
+import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 const own = new Set([
 	'name',

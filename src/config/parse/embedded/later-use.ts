@@ -89,7 +89,7 @@ function readEntry(host: Host, offset: number): LaterUse['kind'] | undefined {
 	const entry = listSiblings(host, offset)
 		.map(({ text }) => text)
 		.join('\n');
-	if (/\b(?:lineinfile|blockinfile):|^[\s-]*append\s*[:=]\s*["']?(?:true|yes)/im.test(entry)) {
+	if (/\b(?:lineinfile|blockinfile):|^[ \t-]*append[ \t]*[:=][ \t]*["']?(?:true|yes)/im.test(entry)) {
 		return 'appends';
 	}
 	return /\b(?:replace|patch|yedit):/.test(entry) ? 'edits' : undefined;

@@ -1,7 +1,7 @@
 import type { Fix } from '../../../model/fix.ts';
 import type { Site } from '../../analysis/config-tree.ts';
 import type { Setting } from '../settings.ts';
-import { isSecuritySetting } from '../../../model/security-settings.ts';
+import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 /** Removes a setting, unless the component can be less secure without it. */
 export function removeSetting(title: string, setting: Setting): Fix | undefined {

@@ -21,7 +21,7 @@ import { findFlagOrField } from '../rule-fields.ts';
 import { problemAtSettings } from '../setting-problem.ts';
 import type { Setting } from '../settings.ts';
 import { readTerms, type RuleTerms } from './rule-terms.ts';
-import { isSecuritySetting } from '../../../model/security-settings.ts';
+import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 /** By the kind of the rule. */
 const finders = new Map<string, (terms: RuleTerms) => Problem | undefined>([

@@ -6,7 +6,7 @@ import { seenPods } from '../../analysis/seen-pods.ts';
 import { t } from '../../../base/localize.ts';
 import { isMaskedByCollector } from '../../../base/masks.ts';
 import { inManifest } from '../../../procedures/node-remedies.ts';
-import { isSecuritySetting } from '../../../model/security-settings.ts';
+import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 /** With different versions or flags, the result of a request depends on the node that handles it. */
 export default check({

@@ -6,7 +6,7 @@ import { isMasked } from '../../../base/masks.ts';
 import { removed } from '../../../base/secrets.ts';
 import { t } from '../../../base/localize.ts';
 import { shapeAt, shapeOf } from '../../../config/schema/config-fields.ts';
-import { hasGap, isListedKubeadmValue } from '../../analysis/listed-kubeadm-fields.ts';
+import { hasGap, isListedKubeadmValue } from '../../analysis/listed/listed-kubeadm-fields.ts';
 
 /** `kubeadm join` and `kubeadm upgrade` read the configuration from a ConfigMap, not from the file. */
 export default check({

@@ -31,7 +31,11 @@ export const changingPaths = {
 	'move-leader': '/etcdserverpb.Maintenance/MoveLeader',
 	'downgrade-validate': '/etcdserverpb.Maintenance/Downgrade',
 	'downgrade-cancel': '/etcdserverpb.Maintenance/Downgrade',
-} as const satisfies Record<UnaryCall['name'] | 'keys', string>;
+	// For the lock of a plan that changes members.
+	'lease-grant': '/etcdserverpb.Lease/LeaseGrant',
+	'lease-renew': '/etcdserverpb.Lease/LeaseKeepAlive',
+	'lease-revoke': '/etcdserverpb.Lease/LeaseRevoke',
+} as const satisfies Record<UnaryCall['name'] | 'keys' | `lease-${'grant' | 'renew' | 'revoke'}`, string>;
 
 export function loggedCall({ kind, request, key }: LoggedWrite, revision: number): Call<void> {
 	const read = () => undefined;

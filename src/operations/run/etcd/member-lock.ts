@@ -10,6 +10,7 @@ import { liveMembers } from '../../cluster-state.ts';
 import type { Plan } from '../../plan.ts';
 import { readClusterState } from '../cluster-state.ts';
 import { ClusterBusy } from '../plan-lock.ts';
+import { changingPaths } from './changing-calls.ts';
 import { ClusterClient } from './executor.ts';
 
 /** Without a leading slash, so that it is outside the prefix of every API server. */
@@ -53,7 +54,7 @@ export async function lockMembers(
 	if (lease === undefined) {
 		return async () => undefined;
 	}
-	const revoke = (): Promise<void> => send(leaseCall('LeaseRevoke', lease));
+	const revoke = (): Promise<void> => send(leaseCall('lease-revoke', lease));
 	const own = `${plan.id} on ${hostname()}`;
 	let holder = await send(takeCall(own, lease, 0));
 	if (holder?.name.startsWith(`${plan.id} `)) {
@@ -70,7 +71,7 @@ export async function lockMembers(
 			),
 		);
 	}
-	const renewal = setInterval(() => void send(leaseCall('LeaseKeepAlive', lease)), renewMs);
+	const renewal = setInterval(() => void send(leaseCall('lease-renew', lease)), renewMs);
 	return () => {
 		clearInterval(renewal);
 		return revoke();
@@ -91,13 +92,13 @@ async function hasRoom(connection: Connection, secrets: Secrets): Promise<boolea
 }
 
 const grantCall: Call<bigint> = {
-	path: '/etcdserverpb.Lease/LeaseGrant',
+	path: changingPaths['lease-grant'],
 	request: encodeFields({ 1: leaseSeconds }),
 	read: answer => BigInt(`0x${answer.id(2)}`),
 };
 
-function leaseCall(name: 'LeaseKeepAlive' | 'LeaseRevoke', lease: bigint): Call<void> {
-	return { path: `/etcdserverpb.Lease/${name}`, request: encodeFields({ 1: lease }), read: () => undefined };
+function leaseCall(name: 'lease-renew' | 'lease-revoke', lease: bigint): Call<void> {
+	return { path: changingPaths[name], request: encodeFields({ 1: lease }), read: () => undefined };
 }
 
 interface Holder {
@@ -111,7 +112,7 @@ const [equal, modRevision] = [0, 2];
 /** Writes the key if it last changed at this revision; 0 if it must not exist. Else returns its holder. */
 function takeCall(name: string, lease: bigint, revision: number): Call<Holder | undefined> {
 	return {
-		path: '/etcdserverpb.KV/Txn',
+		path: changingPaths.keys,
 		request: encodeFields({
 			1: encodeFields({ 1: equal, 2: modRevision, 3: memberLockKey, 6: revision }),
 			2: encodeFields({ 2: encodeFields({ 1: memberLockKey, 2: name, 3: lease }) }),

@@ -1,5 +1,4 @@
-import { encodeFields } from '../../../base/formats/protobuf.ts';
-import type { Call } from '../../../etcd/client/calls.ts';
+import { calls } from '../../../etcd/client/calls.ts';
 import { bytesOf, mapKeyOf } from '../../../storage/format/live-keys.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
 import type { Comparison, MissingKeys } from '../../gate/comparison.ts';
@@ -9,8 +8,6 @@ import { ifServed } from './optional-pages.ts';
 
 /** Quorum defaults. With more keys, `quorum inspect FILE diff OTHER` compares two snapshots. */
 const maxKeys = 200_000;
-/** Below the number of fields that a response may have. */
-const pageKeys = 1900;
 const maxNames = 50;
 const listMs = 60_000;
 
@@ -48,34 +45,15 @@ export async function findMissingKeys({ sides, differences }: Comparison, how: C
 async function readKeys(client: MemberReader, revision: number): Promise<Keys | undefined> {
 	const keys = new Map<string, number>();
 	for (let from = '\0'; ;) {
-		const { pairs, hasMore, count } = await client.call(keysFrom(from, revision));
+		const { pairs, hasMore, count } = await client.call(calls.keysFrom(revision, bytesOf(from)));
 		if (count > maxKeys) {
 			return undefined;
 		}
-		pairs.forEach(([key, changedAt]) => keys.set(key, changedAt));
-		const [last] = pairs.at(-1) ?? [];
+		pairs.forEach(({ key, changedAt }) => keys.set(mapKeyOf(key), changedAt));
+		const last = pairs.map(({ key }) => mapKeyOf(key)).at(-1);
 		if (!hasMore || last === undefined || last < from) {
 			return keys;
 		}
 		from = `${last}\0`;
 	}
-}
-
-interface KeyPage {
-	readonly pairs: readonly (readonly [key: string, changedAt: number])[];
-	readonly hasMore: boolean;
-	readonly count: number;
-}
-
-/** Serializable, so that a member without quorum responds. */
-function keysFrom(from: string, revision: number): Call<KeyPage> {
-	return {
-		path: '/etcdserverpb.KV/Range',
-		request: encodeFields({ 1: bytesOf(from), 2: Uint8Array.of(0), 3: pageKeys, 4: revision, 7: true, 8: true }),
-		read: answer => ({
-			pairs: answer.messages(2).map(pair => [mapKeyOf(pair.bytes(1)), pair.int(3)]),
-			hasMore: answer.bool(3),
-			count: answer.int(4),
-		}),
-	};
 }

@@ -12,7 +12,7 @@ import { isAssessed, mayHaveLeader, type Assessed, type Assessment } from '../..
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
 import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
 import { countOwnKeys, entryLoss, listOwnKeys } from '../../recovery/losses.ts';
-import { OptionsRequired, waysToChoose, waysToDeclareLost } from '../../recovery/options-required.ts';
+import { OptionsRequired, waysToChoose, waysToDeclareLost } from '../../recovery/choices/options-required.ts';
 import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
 import { undoNotes } from '../../recovery/save-present.ts';

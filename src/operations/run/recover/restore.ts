@@ -8,7 +8,7 @@ import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 import type { Plan, Step } from '../../plan.ts';
 import { isAssessed } from '../../recovery/assessment.ts';
 import { restoreWay } from '../../recovery/decide.ts';
-import { OptionsRequired, waysToDeclareLost } from '../../recovery/options-required.ts';
+import { OptionsRequired, waysToDeclareLost } from '../../recovery/choices/options-required.ts';
 import { sqlitePlan } from '../../recovery/rancher-plan.ts';
 import { findOnlyServer, serversOf } from '../../recovery/rancher-server.ts';
 import { savePresentSteps } from '../../recovery/save-present.ts';

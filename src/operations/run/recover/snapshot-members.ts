@@ -1,7 +1,7 @@
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import { isAssessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision } from '../../recovery/decide.ts';
-import { OptionsRequired, waysToDeclareLost } from '../../recovery/options-required.ts';
+import { OptionsRequired, waysToDeclareLost } from '../../recovery/choices/options-required.ts';
 import { isHostOf } from '../../recovery/stored-members.ts';
 import { askMembers } from './ask-members.ts';
 import { findOpenPeers } from './ask-peer-ports.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { describeRestart } from '../../../../src/etcd/analysis/describe-restart.ts';
+import { describeRestart } from '../../../../src/etcd/analysis/process/describe-restart.ts';
 import { except, factsOf, memberOf, silent } from '../../../support/facts.ts';
 
 describe('The question before a restart', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { ApiError, type ApiClient } from '../../../../src/kubernetes/client/api-client.ts';
 import type { ApiCall } from '../../../../src/kubernetes/client/calls.ts';
-import { readKubeletAccesses } from '../../../../src/kubernetes/client/kubelet-access.ts';
+import { readKubeletAccesses } from '../../../../src/kubernetes/client/kubelets/kubelet-access.ts';
 import { now } from '../../../support/facts.ts';
 import { listingOf } from '../../../support/kubernetes-facts.ts';
 import { leaseOf, nodeOf } from '../../../support/kubernetes-objects.ts';

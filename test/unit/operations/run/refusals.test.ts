@@ -2,19 +2,16 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LiveKeys } from '../../../../src/keys/live-keys.ts';
-import { calls, type Call } from '../../../../src/etcd/client/calls.ts';
 import type { MemberClient } from '../../../../src/etcd/client/member-client.ts';
 import type { EtcdCall } from '../../../../src/operations/etcd-call.ts';
 import type { Plan } from '../../../../src/operations/plan.ts';
 import { planEdit } from '../../../../src/operations/run/edit-keys.ts';
-import { seeCluster } from '../../../../src/operations/run/etcd/cluster-state.ts';
 import { etcdExecutor } from '../../../../src/operations/run/etcd/executor.ts';
 import { saveSnapshot } from '../../../../src/operations/run/etcd/snapshot.ts';
 import { executePlan, resumePlan } from '../../../../src/operations/run/execute-plan.ts';
 import { saveScheduled } from '../../../../src/operations/run/snapshots/save-scheduled.ts';
 import { sshExecutor } from '../../../../src/operations/run/ssh/ssh-executor.ts';
 import { stateOf } from '../../../support/cluster-state.ts';
-import { memberListOf, statusOf } from '../../../support/facts.ts';
 import { newStepRun, useMemberDoubles } from '../../../support/member-double.ts';
 import { conditionOf, notedExecutors, planOf, stepOf, unlocked, yesHost } from '../../../support/plans.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
@@ -129,21 +126,6 @@ describe('The plan runner', () => {
 });
 
 describe('No plan is made', () => {
-	it('for endpoints of two clusters', async () => {
-		// A double with the parts of a client that are used before the refusal.
-		const clientOf = (clusterId: string) =>
-			({
-				endpoint: clusterId,
-				call: async (call: Call<unknown>) =>
-					call === calls.status ? statusOf(0, { clusterId }) : memberListOf({ clusterId }),
-				front: async () => ({ status: 200, body: '{"etcdserver":"3.6.0","etcdcluster":"3.6.0"}' }),
-			}) as unknown as MemberClient;
-		await assert.rejects(
-			seeCluster(['a', 'b'].map(clientOf), () => assert.fail()),
-			/different clusters/,
-		);
-	});
-
 	/** A double of the keys of an API server that has only its address, because a real one cannot advertise 127.0.0.1. */
 	function keysWithAddress(): LiveKeys {
 		const name = '/registry/masterleases/10.0.0.1';

@@ -1,7 +1,7 @@
-import { t } from '../../base/localize.ts';
-import type { Facts } from '../../model/facts.ts';
-import { quorumOf } from '../../model/members.ts';
-import { spareVotes, tallyVotes, votersOf, whileInterrupted } from './quorum.ts';
+import { t } from '../../../base/localize.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { quorumOf } from '../../../model/members.ts';
+import { spareVotes, tallyVotes, votersOf, whileInterrupted } from '../quorum.ts';
 
 /**
  * The state of the quorum, and what a restart of a member does to it; undefined if no member has sent its list. `member` is

@@ -1,11 +1,11 @@
-import { removed } from '../../base/secrets.ts';
-import { isObject } from '../../base/shapes.ts';
-import { shapeOf } from '../../config/schema/config-fields.ts';
-import { isInShape, isKubeletField, type FieldPath } from '../../host/mask/listed-fields.ts';
-import { listedValue, masked } from '../../host/mask/listed.ts';
-import { maskYamlFile } from '../../host/mask/mask-state.ts';
-import { listedFields, type ValueRule } from '../../host/mask/mask-yaml.ts';
-import type { KubeObject } from '../../model/kubernetes.ts';
+import { removed } from '../../../base/secrets.ts';
+import { isObject } from '../../../base/shapes.ts';
+import { shapeOf } from '../../../config/schema/config-fields.ts';
+import { isInShape, isKubeletField, type FieldPath } from '../../../host/mask/listed-fields.ts';
+import { listedValue, masked } from '../../../host/mask/listed.ts';
+import { maskYamlFile } from '../../../host/mask/mask-state.ts';
+import { listedFields, type ValueRule } from '../../../host/mask/mask-yaml.ts';
+import type { KubeObject } from '../../../model/kubernetes.ts';
 import { maskCorefile } from './listed-corefile.ts';
 import { isListedKubeadmValue } from './listed-kubeadm-fields.ts';
 

@@ -1,11 +1,11 @@
-import { isPlaceholder } from '../../base/placeholder.ts';
-import { removed } from '../../base/secrets.ts';
-import { sections } from '../../config/kubeadm/static-pods.ts';
-import { apiVersionsOf, shapeOf } from '../../config/schema/config-fields.ts';
-import { isInShape } from '../../host/mask/listed-fields.ts';
-import { flagValue, isTrivial } from '../../host/mask/listed.ts';
-import { variableValue } from '../../host/mask/mask-command.ts';
-import type { Facts } from '../../model/facts.ts';
+import { isPlaceholder } from '../../../base/placeholder.ts';
+import { removed } from '../../../base/secrets.ts';
+import { sections } from '../../../config/kubeadm/static-pods.ts';
+import { apiVersionsOf, shapeOf } from '../../../config/schema/config-fields.ts';
+import { isInShape } from '../../../host/mask/listed-fields.ts';
+import { flagValue, isTrivial } from '../../../host/mask/listed.ts';
+import { variableValue } from '../../../host/mask/mask-command.ts';
+import type { Facts } from '../../../model/facts.ts';
 
 const kind = 'ClusterConfiguration';
 const shapes = apiVersionsOf('kubeadm.k8s.io', kind).flatMap(version => shapeOf(version, kind) ?? []);

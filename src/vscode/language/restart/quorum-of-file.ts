@@ -1,13 +1,13 @@
 import type { Uri } from 'vscode';
-import { formatDuration } from '../../base/duration.ts';
-import { t } from '../../base/localize.ts';
-import { rootOf } from '../../config/analysis/config-tree.ts';
-import type { ParsedFile } from '../../config/parse/index.ts';
-import { settingOf } from '../../config/schema/components.ts';
-import { readComponents } from '../../config/schema/read-components.ts';
-import { describeRestart } from '../../etcd/analysis/describe-restart.ts';
-import type { App } from '../app.ts';
-import { belongsTo } from './belongs-to.ts';
+import { formatDuration } from '../../../base/duration.ts';
+import { t } from '../../../base/localize.ts';
+import { rootOf } from '../../../config/analysis/config-tree.ts';
+import type { ParsedFile } from '../../../config/parse/index.ts';
+import { settingOf } from '../../../config/schema/components.ts';
+import { readComponents } from '../../../config/schema/read-components.ts';
+import { describeRestart } from '../../../etcd/analysis/process/describe-restart.ts';
+import type { App } from '../../app.ts';
+import { belongsTo } from '../belongs-to.ts';
 
 /** What is known, without connecting, of the quorum in each running cluster to which a manifest belongs. */
 export async function describeQuorumOfFile(app: App, uri: Uri, file: ParsedFile): Promise<string | undefined> {

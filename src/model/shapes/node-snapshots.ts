@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { number, text, type Infer } from '../base/schema.ts';
+import { number, text, type Infer } from '../../base/schema.ts';
 
 /** A snapshot that a plan has saved in the data directory of a member. */
 export type NodeSnapshot = Infer<typeof nodeSnapshotShape>;

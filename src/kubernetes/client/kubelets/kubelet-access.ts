@@ -1,15 +1,15 @@
-import { ExpectedError } from '../../base/errors.ts';
-import { patientTimeout } from '../../base/node/patient-timeout.ts';
-import { isObject } from '../../base/shapes.ts';
-import { readKubeletAccess } from '../../config/analysis/open-access.ts';
-import type { Facts } from '../../model/facts.ts';
-import type { Listing } from '../../model/kubernetes.ts';
-import { isRenewedWithin } from '../analysis/leases.ts';
-import { isReady } from '../analysis/nodes.ts';
-import { staleLeaseMs } from '../analysis/wanted-logs.ts';
-import type { ApiClient } from './api-client.ts';
-import { apiCalls } from './calls.ts';
-import { isAllowed } from './reviews.ts';
+import { ExpectedError } from '../../../base/errors.ts';
+import { patientTimeout } from '../../../base/node/patient-timeout.ts';
+import { isObject } from '../../../base/shapes.ts';
+import { readKubeletAccess } from '../../../config/analysis/open-access.ts';
+import type { Facts } from '../../../model/facts.ts';
+import type { Listing } from '../../../model/kubernetes.ts';
+import { isRenewedWithin } from '../../analysis/leases.ts';
+import { isReady } from '../../analysis/nodes.ts';
+import { staleLeaseMs } from '../../analysis/wanted-logs.ts';
+import type { ApiClient } from '../api-client.ts';
+import { apiCalls } from '../calls.ts';
+import { isAllowed } from '../reviews.ts';
 
 /** Quorum defaults. A kubelet that does not respond must not delay the diagnosis. */
 const mostKubelets = 24;

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
-import { t } from '../base/localize.ts';
-import { withoutSecretsIn } from '../base/secrets.ts';
-import { shellCommand } from '../base/shell/shell-command.ts';
-import { secretsOf } from '../config/lint/secrets.ts';
-import { parseFile, type SourceFile } from '../config/parse/index.ts';
+import { t } from '../../base/localize.ts';
+import { withoutSecretsIn } from '../../base/secrets.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
+import { secretsOf } from '../../config/lint/secrets.ts';
+import { parseFile, type SourceFile } from '../../config/parse/index.ts';
 
 /** The change that was not written to a manifest that a kubelet watches, and the steps to make it. `option` made the change. */
 export function describeWithheldChange(source: SourceFile, after: string, option: readonly string[]): string[] {

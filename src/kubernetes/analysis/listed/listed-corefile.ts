@@ -1,4 +1,4 @@
-import { removed } from '../../base/secrets.ts';
+import { removed } from '../../../base/secrets.ts';
 
 const wordsIn = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 

@@ -1,15 +1,15 @@
-import { forFrontEnd } from '../../base/front-end.ts';
-import { t } from '../../base/localize.ts';
-import { defaultSettings, type Check } from '../../engine/check.ts';
-import { diagnose, findingsOf } from '../../engine/diagnose.ts';
-import type { MemberDisk } from '../../model/disk-facts.ts';
-import { haveTwoHistories } from '../../storage/analysis/copy-conflicts.ts';
-import type { DiskComparison } from '../../storage/analysis/disk-comparison.ts';
-import clustersDiffer from '../../storage/checks/clusters-differ.ts';
-import dataDiffers from '../../storage/checks/data-differs.ts';
-import { diskChecks } from '../../storage/checks/index.ts';
-import { copyOf, type Assessed, type HostRank } from './assessment.ts';
-import { listOwnKeys } from './losses.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
+import { t } from '../../../base/localize.ts';
+import { defaultSettings, type Check } from '../../../engine/check.ts';
+import { diagnose, findingsOf } from '../../../engine/diagnose.ts';
+import type { MemberDisk } from '../../../model/disk-facts.ts';
+import { haveTwoHistories } from '../../../storage/analysis/copy-conflicts.ts';
+import type { DiskComparison } from '../../../storage/analysis/disk-comparison.ts';
+import clustersDiffer from '../../../storage/checks/clusters-differ.ts';
+import dataDiffers from '../../../storage/checks/data-differs.ts';
+import { diskChecks } from '../../../storage/checks/index.ts';
+import { copyOf, type Assessed, type HostRank } from '../assessment.ts';
+import { listOwnKeys } from '../losses.ts';
 
 /** Why the user has to name the host whose data a recovery keeps, and the hosts to choose from. */
 export interface SourceChoice {

@@ -1,6 +1,6 @@
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import type { Decision } from './decide.ts';
+import { ExpectedError } from '../../../base/errors.ts';
+import { t } from '../../../base/localize.ts';
+import type { Decision } from '../decide.ts';
 
 /** Options with which the refused command goes on. */
 export interface WayForward {

@@ -1,10 +1,10 @@
-import { hostOf } from '../../base/hosts.ts';
-import type { Step } from '../plan.ts';
-import type { ActHost } from './act-host.ts';
-import { isAssessed, type Assessment } from './assessment.ts';
-import { stopApiServersByHandStep } from './control-plane-steps.ts';
-import type { LeftOut } from './force-plan.ts';
-import { withApiServer } from './phases.ts';
+import { hostOf } from '../base/hosts.ts';
+import type { Step } from './plan.ts';
+import type { ActHost } from './recovery/act-host.ts';
+import { isAssessed, type Assessment } from './recovery/assessment.ts';
+import { stopApiServersByHandStep } from './recovery/control-plane-steps.ts';
+import type { LeftOut } from './recovery/force-plan.ts';
+import { withApiServer } from './recovery/phases.ts';
 
 /**
  * A step for the API servers that the plan cannot stop. Their caches would keep objects that the recovered data lacks, and miss new

@@ -103,7 +103,8 @@ function withoutYamlData(text: string, mask: string): string {
 			return line;
 		}
 		block.keys ??= indent;
-		const start = indent === block.keys ? (endOf(/ *["']?[\w.-]+["']?:(?: +|\r?$)/y, line, 0) ?? indent) : indent;
+		const start =
+			indent === block.keys ? (endOf(/["']?[\w.-]{1,253}["']?:(?: +|\r?$)/y, line, indent) ?? indent) : indent;
 		const value = line.slice(start).trimEnd();
 		const isHidden = block.isSecret ? !/^(?:[|>][+-]?)?$/.test(value) : isEncoded(value);
 		return isHidden ? line.slice(0, start) + mask + line.slice(start + value.length) : line;
