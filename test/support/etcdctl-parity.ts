@@ -44,5 +44,8 @@ export async function assertParity(
 /** The first member that responded, if a read worked. */
 export function serverIn(json: string): string {
 	const report = json === '' ? undefined : (JSON.parse(json) as JsonReport & { state?: { reads: string } });
-	return (report?.state?.reads === 'work' && report.members.find(({ reachable }) => reachable)?.name) || '';
+	// A single member beside a dead endpoint can be a forced one, so its read is not called a read of the cluster.
+	const mayBeForced = report?.causes.some(({ cause }) => cause === 'etcd/forced-new-cluster');
+	const hasRead = report?.state?.reads === (mayBeForced ? 'unknown' : 'work');
+	return (hasRead && report.members.find(({ reachable }) => reachable)?.name) || '';
 }
