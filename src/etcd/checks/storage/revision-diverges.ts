@@ -1,6 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
-import { compared, currentMembers, ofCluster } from '../../analysis/cluster.ts';
+import { compared, currentMembers, ofCluster, withoutStrangers } from '../../analysis/cluster.ts';
 import type { Member, Status } from '../../../model/facts.ts';
 import { quorumOf } from '../../../model/members.ts';
 import { answersOf, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
@@ -44,7 +44,8 @@ export default check({
 			};
 			return;
 		}
-		const leader = later.find(({ answer }) => answer.leaderId === answer.memberId);
+		const inside = answersOf(withoutStrangers(later, { statuses, memberLists }));
+		const leader = inside.find(({ answer }) => answer.leaderId === answer.memberId);
 		// After a linearizable read, a leader has applied every write that its cluster had committed.
 		const isCurrent = answersOf(linearizableReads).some(({ endpoint }) => endpoint === leader?.endpoint);
 		const apart = first.find(
