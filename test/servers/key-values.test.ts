@@ -61,16 +61,17 @@ describe('A value that a script reads and writes', function () {
 			const [, lease = ''] = (await etcd.etcdctl(['lease', 'grant', '600'])).split(' ');
 			await etcd.etcdctl(['put', '/app/leader', 'a', `--lease=${lease}`]);
 			const { stdout } = await keys('put', '/app/leader', 'b', '--dry-run');
-			assert.equal((await put('/app/leader', 'b')).code, 0);
+			const changed = await put('/app/leader', 'b');
+			assert.equal(changed.code, 0);
 			assert.equal(await stored('/app/leader'), 'b\n');
 			assert.match(await etcd.etcdctl(['lease', 'timetolive', lease, '--keys']), /\/app\/leader/);
 
-			const printed = [...stdout.matchAll(/etcdctl \S+ (put .* ([ab]))\b/g)];
-			assert.equal(printed.length, 2, stdout);
-			for (const [, command = '', value] of printed) {
-				await etcd.etcdctl(command.split(' '));
-				assert.equal(await stored('/app/leader'), `${value}\n`);
-			}
+			const [, undo] = /To undo, run: quorum keys (undo \S+)/.exec(changed.stderr);
+			assert.equal((await keys(...undo.split(' '), '--unlock', '--yes', '--cluster', await clusterIdOf(etcd))).code, 0);
+			assert.equal(await stored('/app/leader'), 'a\n');
+			const [, printed] = /etcdctl \S+ (put .* b)\b/.exec(stdout);
+			await etcd.etcdctl(printed.split(' '));
+			assert.equal(await stored('/app/leader'), 'b\n');
 			await etcd.etcdctl(['lease', 'revoke', lease]);
 			assert.equal(await stored('/app/leader'), '');
 			assert.equal((await put('/app/leader', 'new')).code, 0);

@@ -42,14 +42,14 @@ export function putPlan(state: ClusterState, key: string, value: string, stored:
 	const { revision, readAt, lease, isConfined } = stored;
 	const isSecret = hasSecret(key, value);
 	const fields = { key, value, revision, unless: addressFolders(key, isConfined), readAt };
-	const put = lease === undefined ? ['put'] : ['put', '--ignore-lease'];
+	const flags = lease === undefined ? [] : ['--ignore-lease'];
 	const preview = (bytes: Uint8Array): string => previewValue(encoder.encode(key), bytes);
 	return planKeyCall(state, isSecret ? { name: 'put-secret', ...fields } : { name: 'put', ...fields }, {
 		title: t('Set the value of {0}', key),
 		// A copied command must not write a placeholder.
 		command: isSecret
-			? `${etcdctl(state, endpointOf(state), ...put, '--', key)} "\${VALUE:?}"`
-			: etcdctl(state, endpointOf(state), ...put, ...operands(key, value)),
+			? `${etcdctl(state, endpointOf(state), 'put', ...flags, '--', key)} "\${VALUE:?}"`
+			: etcdctl(state, endpointOf(state), 'put', ...flags, ...operands(key, value)),
 		notes: [
 			t('New value: {0}', preview(encoder.encode(value))),
 			...(lease === undefined ? [] : [t('The key keeps its lease {0}, and is deleted when that expires.', lease)]),
@@ -116,7 +116,7 @@ export function planKeyCall(
 		notes: [
 			t('Nothing is changed if a key has changed since this plan was created.'),
 			t(
-				'Quorum first saves the old values in a private file on this machine, so that you can undo the plan. If you run etcdctl yourself, nothing is saved.',
+				'Quorum first saves the old values in a private file on this machine, so that you can undo the plan. If you run the command yourself, nothing is saved.',
 			),
 			...notes,
 		],
