@@ -219,7 +219,7 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		assert.match(again.stderr, /exists, and is not replaced.*Secret\/shop\/api.*Nothing to restore/s);
 		assert.equal(await shop.sh('kubectl -n shop get secret api -o jsonpath={.data.key}'), btoa('new'));
 		const earlier = await run('undelete', later, 'secret', 'shop/api', '--reveal');
-		assert.match(earlier.stdout, new RegExp(`^# It was created again.*key: ${btoa('sample-value')}`, 's'));
+		assert.match(earlier.stdout, new RegExp(`^# It was created again.*key: ${btoa('sample-value')}`, 'ms'));
 	});
 
 	it('prints no command that takes a volume from a claim that exists', async () => {
