@@ -140,10 +140,10 @@ function judgeEffect({ named, use, changed }: Effect, files: readonly string[]):
 const effectsOf = memoize((host: Host): Effect[] => host.commands.map(command => readEffect(host, command)));
 
 /** What can come before the name of a program: keywords, `sudo`, or the key of a task. */
-const lead = String.raw`^[\s"'\[{(!-]*(?:\w+: +["']?)?(?:(?:if|then|else|do|sudo|!) +(?:-\w+ +)?)*`;
+const lead = String.raw`^[\s"'\[{(!-]*(?:\w+: +["']?)?(?:(?:if|then|else|do|sudo|!) +(?:-\w+ +)?){0,8}`;
 const copying = new RegExp(String.raw`${lead}(?:cp|mv|scp|rsync|install|ln) [^|>]*$`);
 const looking = new RegExp(
-	String.raw`${lead}(?:(?:cat|echo|printf|chmod|chown|chgrp|rm|ls|test|touch|mkdir|stat|trap|grep|diff) |\[? *-[efrs] |(?:name|creates|removes|msg|description)\s*[:=])`,
+	String.raw`${lead}(?:(?:cat|echo|printf|chmod|chown|chgrp|rm|ls|test|touch|mkdir|stat|trap|grep|diff) |(?:\[ *)?-[efrs] |(?:name|creates|removes|msg|description)\s*[:=])`,
 );
 const givenToProgram = /(?:--(?:old-)?config|\bapply +-f|\bcreate +-f)[=\s,"']+[^\s,]+/g;
 const wholeLocal = /^\s*(?:content|value)\s*=\s*local\.[\w-]+\s*$/;
