@@ -163,7 +163,7 @@ describe('A context that is only expanded @release', function () {
 		await toggle(/^Nodes/);
 		const reasons = [/^worker-2not reporting/, /^checkoutCrashLoopBackOff · shop/, /^search-665.*ImagePullBackOff/];
 		for (const text of [...reasons, /^checkout.*BackOff · ×3/]) await assertReadable(text);
-		assert.equal(await inView('Findings', /^shop\/checkout crashes/).getAttribute('aria-expanded'), null);
+		assert.equal(await inView('Findings', /^shop\/checkout keeps restarting/).getAttribute('aria-expanded'), null);
 		await shoot('3-reasons');
 	});
 

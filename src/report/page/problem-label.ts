@@ -9,7 +9,7 @@ interface Named {
 	readonly findings: readonly Finding[];
 }
 
-/** A cause or findings for a narrow row, the object first: "shop/checkout crashes". */
+/** A cause or findings for a narrow row, the object first: "shop/checkout keeps restarting". */
 export function labelProblem({ title, anchor, findings }: Named): string {
 	// The findings of such a cause are also about the peers that miss its member.
 	if (anchor?.kind === 'flag' && anchor.component === 'etcd' && anchor.member !== undefined) {
@@ -32,8 +32,9 @@ export function labelProblem({ title, anchor, findings }: Named): string {
 	if (names.length > 1 && names.includes(name)) {
 		return t('{0}: {1}', addCount(name, names.length), title);
 	}
-	const isCrashing = name === names[0] && own.some(({ data }) => data?.['reason'] === 'CrashLoopBackOff');
-	return isCrashing ? t('{0} crashes', name) : t('{0}: {1}', name, title);
+	// The kubelet also gives this reason to a container that ends without an error.
+	const isRestarting = name === names[0] && own.some(({ data }) => data?.['reason'] === 'CrashLoopBackOff');
+	return isRestarting ? t('{0} keeps restarting', name) : t('{0}: {1}', name, title);
 }
 
 function addCount(name: string, all: number): string {
