@@ -1,15 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { condaVersions, hasMicromamba, installFromConda } from './conda.mjs';
 import { aptInstall, hasDebian } from './debian.mjs';
 import { ensureEtcd } from './etcd.mjs';
-import { run } from './exec.mjs';
 import { buildGo, pinnedVersion } from './go-build.mjs';
 import { ensureKubernetes } from './kubernetes.mjs';
 import { makeNodeRoot } from './node-root.mjs';
 import { cacheDir, which } from './paths.mjs';
 import { publish } from './publish.mjs';
 
-const minor = '1.36';
 const commands = ['kubeadm', 'kubelet', 'kubectl', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 export async function assertClusterCanRun() {
@@ -32,7 +31,7 @@ async function clusterProblem() {
 export async function ensureCluster() {
 	await ensureMachineTools();
 	const etcd = await ensureEtcd('3.6');
-	const kubernetes = await buildKubernetes(commands);
+	const kubernetes = await ensureCommands(commands, '1.36');
 	const root = join(cacheDir(), 'cluster', `${kubernetes.version}-${etcd.version}`, 'root');
 	const fresh = await publish(dirname(root), draft => makeNodeRoot(draft, { kubernetes, etcd }));
 	return { root, version: kubernetes.version, etcd, source: fresh ? 'made' : 'cache' };
@@ -42,9 +41,8 @@ export async function ensureCluster() {
 export async function ensureDrillNodes() {
 	await ensureMachineTools();
 	const etcd = await ensureEtcd('3.6');
-	const { kubernetes, coredns } = which('micromamba')
-		? await installFromConda([...commands, 'kube-proxy'])
-		: { kubernetes: await buildKubernetes([...commands, 'kube-proxy']), coredns: await buildCoreDns() };
+	const kubernetes = await ensureCommands([...commands, 'kube-proxy']);
+	const coredns = await ensureCoreDns();
 	const root = join(cacheDir(), 'drill-nodes', `${kubernetes.version}-${etcd.version}-${coredns.version}`, 'root');
 	const fresh = await publish(dirname(root), draft =>
 		makeNodeRoot(draft, { kubernetes, etcd, coredns, morePackages: ['systemd'] }),
@@ -63,31 +61,16 @@ async function ensureMachineTools() {
 	}
 }
 
-async function buildKubernetes(names) {
+async function ensureCommands(names, minor) {
 	const files = {};
 	for (const name of names) files[name] = (await ensureKubernetes(name, minor)).file;
 	return { files, version: (await ensureKubernetes('kubelet', minor)).version };
 }
 
-async function buildCoreDns() {
+async function ensureCoreDns() {
+	if (hasMicromamba) return { file: join((await installFromConda()).bin, 'coredns'), version: condaVersions.coredns };
 	const version = pinnedVersion('coredns', 'github.com/coredns/coredns');
 	const dir = join(cacheDir(), 'coredns', version);
 	await publish(dir, draft => buildGo('coredns', '.', join(draft, 'coredns')));
 	return { file: join(dir, 'coredns'), version };
-}
-
-/** Takes seconds instead of the minutes of a build, and gives the labs a second version of Kubernetes. */
-export async function installFromConda(names) {
-	const [version, dnsVersion] = ['1.34.3', '1.8.4'];
-	const packages = [`kubernetes-server=${version}`, `kubernetes-client=${version}`, `coredns=${dnsVersion}`];
-	const dir = join(cacheDir(), 'conda', `kubernetes-${version}-coredns-${dnsVersion}`);
-	const channel = ['--override-channels', '--channel', 'conda-forge'];
-	await publish(dir, draft =>
-		run('micromamba', ['create', '--yes', '--prefix', join(draft, 'env'), ...channel, ...packages]),
-	);
-	const fileOf = name => join(dir, 'env', 'bin', name);
-	return {
-		kubernetes: { version, files: Object.fromEntries(names.map(name => [name, fileOf(name)])) },
-		coredns: { version: dnsVersion, file: fileOf('coredns') },
-	};
 }

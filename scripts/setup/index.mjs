@@ -17,10 +17,11 @@ import { ensureSshd } from './sshd.mjs';
 import { ensureStrace } from './strace.mjs';
 import { ensureWine } from './wine.mjs';
 
-/** The Kubernetes commands that tests need, each with its minor version. */
-const kubernetesCommands = [
-	['kube-apiserver', '1.36'],
-	['kube-controller-manager', '1.36'],
+/** The Kubernetes commands that tests need in the default version. */
+const defaultCommands = [['kube-apiserver'], ['kube-controller-manager'], ['kubectl']];
+
+/** Those that tests need in a certain minor version, which Go builds. */
+const builtCommands = [
 	['kubeadm', '1.30'],
 	['kubeadm', '1.36'],
 	['kubectl', '1.30'],
@@ -28,7 +29,7 @@ const kubernetesCommands = [
 ];
 
 /** Downloads in parallel, but builds sequentially, because each build uses all cores. */
-async function servers(versions, kubernetes, diskTools, cluster, clusterApi, kine) {
+async function servers(versions, { kubernetes, builtKubernetes, diskTools, cluster, clusterApi, kine }) {
 	const one = version =>
 		step(`etcd ${version}`, async () => {
 			const { version: exact, source } = await ensureEtcd(version);
@@ -43,13 +44,14 @@ async function servers(versions, kubernetes, diskTools, cluster, clusterApi, kin
 				return `${version} (${source})`;
 			});
 		}
-		for (const [command, minor] of kubernetes) {
-			await step(`${command} ${minor}`, async () => {
+		const commands = [...(kubernetes ? defaultCommands : []), ...(builtKubernetes ? builtCommands : [])];
+		for (const [command, minor] of commands) {
+			await step(minor === undefined ? command : `${command} ${minor}`, async () => {
 				const { version, source } = await ensureKubernetes(command, minor);
 				return `${version} (${source})`;
 			});
 		}
-		if (kubernetes.length > 0) {
+		if (builtKubernetes) {
 			await step('Helm', async () => {
 				const { version, source } = await ensureHelm();
 				return `${version} (${source})`;
@@ -61,7 +63,7 @@ async function servers(versions, kubernetes, diskTools, cluster, clusterApi, kin
 		}
 		if (kine) {
 			await step('kine', async () => {
-				await ensureKubernetes('kube-apiserver', '1.36');
+				await ensureKubernetes('kube-apiserver');
 				const { version, source } = await ensureKine();
 				return `${version} (${source})`;
 			});
@@ -88,7 +90,8 @@ async function servers(versions, kubernetes, diskTools, cluster, clusterApi, kin
 /** Installs what the options name. All steps are idempotent and run to their end, to report all errors. */
 export async function setUp({
 	etcd = [],
-	kubernetes = false,
+	builtKubernetes = false,
+	kubernetes = builtKubernetes,
 	vscode = false,
 	chromium = false,
 	namespaces = false,
@@ -110,7 +113,7 @@ export async function setUp({
 	const packages = step('packages', ensureNodeModules);
 	const results = await Promise.allSettled([
 		packages,
-		servers(etcd, kubernetes ? kubernetesCommands : [], diskTools, cluster, clusterApi, kine),
+		servers(etcd, { kubernetes, builtKubernetes, diskTools, cluster, clusterApi, kine }),
 		...(vscode
 			? [
 					step('VS Code server', async () => {

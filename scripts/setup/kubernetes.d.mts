@@ -2,7 +2,9 @@ export interface KubernetesCommand {
 	file: string;
 	/** All three numbers. */
 	version: string;
-	source: 'KUBEBUILDER_ASSETS' | 'cache' | 'made';
+	source: 'KUBEBUILDER_ASSETS' | 'cache' | 'conda-forge' | 'made';
 }
 
-export function ensureKubernetes(command: string, minor: string): Promise<KubernetesCommand>;
+export const defaultKubernetesVersion: string;
+
+export function ensureKubernetes(command: string, minor?: string): Promise<KubernetesCommand>;

@@ -55,7 +55,7 @@ export async function startLab(): Promise<Lab> {
 	}
 	const { dir } = await ensureClusterApi();
 	const { file: managerFile } = await ensureKubernetes('kube-controller-manager', '1.36');
-	const server = await startKubeApiServer({ flags: ['--advertise-address=10.96.255.1'] });
+	const server = await startKubeApiServer({ minor: '1.36', flags: ['--advertise-address=10.96.255.1'] });
 	const kubeconfig = server.kubeconfig();
 	const shell = shellFor((await ensureKubernetes('kubectl', '1.36')).file, kubeconfig);
 	const manager = new ServerProcess('kube-controller-manager', managerFile, [

@@ -81,7 +81,7 @@ describe('a backup of a real API server with controllers', function () {
 	let dependent: object;
 
 	before(async () => {
-		program = (await ensureKubernetes('kubectl', '1.36')).file;
+		program = (await ensureKubernetes('kubectl')).file;
 		server = await startKubeApiServer();
 		kubeconfigs.live = server.kubeconfig();
 		await writeRegistry(server);
@@ -97,7 +97,7 @@ describe('a backup of a real API server with controllers', function () {
 			data: { tax: '19' },
 		};
 		await kubectl('live', 'create', '-f', file('rates.json', dependent));
-		const { file: manager } = await ensureKubernetes('kube-controller-manager', '1.36');
+		const { file: manager } = await ensureKubernetes('kube-controller-manager');
 		controllers = new ServerProcess('kube-controller-manager', manager, [
 			...[`--kubeconfig=${kubeconfigs.live}`, '--leader-elect=false', '--secure-port=0'],
 		]);

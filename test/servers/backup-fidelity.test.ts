@@ -97,7 +97,7 @@ describe('what a backup says about a real API server', function () {
 	}
 
 	before(async () => {
-		program = (await ensureKubernetes('kubectl', '1.36')).file;
+		program = (await ensureKubernetes('kubectl')).file;
 		server = await startKubeApiServer();
 		kubeconfigs.live = server.kubeconfig();
 		await output('live', 'create -f -', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));

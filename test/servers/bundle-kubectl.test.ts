@@ -16,7 +16,7 @@ describe('kubectl with a support bundle', function () {
 	let served: ServedBundle | undefined;
 
 	before(async () => {
-		program = (await ensureKubernetes('kubectl', '1.36')).file;
+		program = (await ensureKubernetes('kubectl')).file;
 		folder = makeTempDir('bundle-kubectl');
 		writeFileSync(join(folder, 'bundle.zip'), zipOf(shopBundle));
 		served = await serveBundle(join(folder, 'bundle.zip'), new AbortController().signal, false);

@@ -33,7 +33,7 @@ describe('Causes with a real API server @release', function () {
 	});
 
 	it('names the scheduler in the last lines of one that has lost its lease', async () => {
-		const { file } = await ensureKubernetes('kube-scheduler', '1.36');
+		const { file } = await ensureKubernetes('kube-scheduler');
 		const times = ['lease-duration=4s', 'renew-deadline=3s', 'retry-period=1s'].map(each => `--leader-elect-${each}`);
 		const flags = [`--kubeconfig=${server.kubeconfig()}`, '--secure-port=0', ...times];
 		const scheduler = new ServerProcess('kube-scheduler', file, flags);

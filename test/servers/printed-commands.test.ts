@@ -15,7 +15,7 @@ describe('Printed commands, compared with the help of the real programs', () => 
 		helps.set('etcdctl', helpOfProgram(etcdctl));
 		helps.set('etcdutl', helpOfProgram(join(dirname(etcdctl), 'etcdutl')));
 		for (const name of ['kubeadm', 'kubectl']) {
-			helps.set(name, helpOfProgram((await ensureKubernetes(name, '1.36')).file));
+			helps.set(name, helpOfProgram((await ensureKubernetes(name)).file));
 		}
 	});
 

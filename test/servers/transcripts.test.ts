@@ -45,7 +45,7 @@ describe('the output of a real kubectl @release', function () {
 	}
 
 	before(async () => {
-		const file = process.env['QUORUM_KUBECTL'] ?? (await ensureKubernetes('kubectl', '1.36')).file;
+		const file = process.env['QUORUM_KUBECTL'] ?? (await ensureKubernetes('kubectl')).file;
 		server = await startKubeApiServer();
 		const env = { KUBECONFIG: server.kubeconfig(), HOME: server.dir, TZ: 'Asia/Kolkata' };
 		kubectl = async command => (await promisify(execFile)(file, command.split(' '), { env, timeout: 60_000 })).stdout;

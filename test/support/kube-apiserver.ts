@@ -12,6 +12,8 @@ import { ServerProcess } from './server-process.ts';
 import { makeTempDir, removeTempDir } from './temp-dir.ts';
 
 export interface KubeOptions {
+	/** Only for a test that needs this version, such as `1.36`. */
+	readonly minor?: string;
 	readonly etcd?: ClusterOptions;
 	readonly flags?: readonly string[];
 	/** In place of `--authorization-mode=RBAC`. */
@@ -146,7 +148,7 @@ function tokenOf(user: string): string {
 
 /** Starts both and waits until the API server is ready, which takes some seconds. */
 export async function startKubeApiServer(options: KubeOptions = {}): Promise<KubeApiServer> {
-	await ensureKubernetes('kube-apiserver', '1.36');
+	await ensureKubernetes('kube-apiserver', options.minor);
 	return startOn(await startCluster({ size: 1, ...options.etcd }), options);
 }
 
@@ -155,7 +157,7 @@ export async function startOn<Store extends Storage>(
 	etcd: Store,
 	options: KubeOptions = {},
 ): Promise<KubeApiServer<Store>> {
-	const binary = await ensureKubernetes('kube-apiserver', '1.36');
+	const binary = await ensureKubernetes('kube-apiserver', options.minor);
 	const dir = makeTempDir('kube');
 	const pki = await makePki(join(dir, 'pki'), {
 		hasRoot: options.hasRoot ?? false,

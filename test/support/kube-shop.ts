@@ -102,8 +102,8 @@ export class Shop {
 }
 
 export async function startShop(): Promise<Shop> {
-	const programs = [await ensureKubernetes('kubectl', '1.36'), await ensureHelm()].map(({ file }) => file);
-	const { file: manager } = await ensureKubernetes('kube-controller-manager', '1.36');
+	const programs = [await ensureKubernetes('kubectl'), await ensureHelm()].map(({ file }) => file);
+	const { file: manager } = await ensureKubernetes('kube-controller-manager');
 	const server = await startKubeApiServer({
 		admitsAccounts: true,
 		users: ['dev'],

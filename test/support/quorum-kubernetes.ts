@@ -1,3 +1,4 @@
+import { defaultKubernetesVersion } from '../../scripts/setup/kubernetes.mjs';
 import type { Creatable } from './kube-apiserver.ts';
 
 /** Objects of one control plane node like kubeadm's: the node, and the mirror pods of etcd and the API server. */
@@ -26,7 +27,12 @@ export function controlPlaneOf(
 						containerRuntimeVersion: 'containerd://2.1.4',
 						kernelVersion: '6.1.0',
 					},
-					...{ kubeProxyVersion: '', kubeletVersion: 'v1.36.3', machineID: '', operatingSystem: 'linux' },
+					...{
+						kubeProxyVersion: '',
+						kubeletVersion: `v${defaultKubernetesVersion}`,
+						machineID: '',
+						operatingSystem: 'linux',
+					},
 					...{ osImage: 'Debian GNU/Linux 12 (bookworm)', systemUUID: '' },
 				},
 			},

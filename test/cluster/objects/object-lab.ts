@@ -146,6 +146,7 @@ export async function startObjectLab(): Promise<ObjectLab> {
 	const encryption = join(dir, 'encryption.json');
 	writeFileSync(encryption, encryptionWith('first'));
 	const server = await startKubeApiServer({
+		minor: '1.36',
 		admitsAccounts: true,
 		flags: [
 			'--service-cluster-ip-range=127.96.0.0/16',

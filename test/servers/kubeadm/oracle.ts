@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { installFromConda } from '../../../scripts/setup/cluster.mjs';
 import { ensureKubernetes } from '../../../scripts/setup/kubernetes.mjs';
 import { lint } from '../../../src/config/lint/lint.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
@@ -12,17 +11,16 @@ import { validate } from './validate.ts';
 
 export type Minor = '1.30' | '1.36';
 
-export async function kubeadmOf(minor: Minor): Promise<string> {
+export async function kubeadmOf(minor: Minor | '1.34'): Promise<string> {
 	return (await ensureKubernetes('kubeadm', minor)).file;
 }
 
 /** The releases whose manifests are compared. One is from conda-forge, which needs micromamba. */
 export function listReleases() {
-	const fromConda = async () => (await installFromConda(['kubeadm'])).kubernetes.files.kubeadm;
 	const apis = ['v1beta4', 'v1beta3', 'v1beta4'];
 	return [
 		{ minor: '1.30', version: '1.30.4', apis: ['v1beta3'], findKubeadm: () => kubeadmOf('1.30') },
-		{ minor: '1.34', version: '1.34.3', apis, findKubeadm: fromConda },
+		{ minor: '1.34', version: '1.34.3', apis, findKubeadm: () => kubeadmOf('1.34') },
 		{ minor: '1.36', version: '1.36.3', apis, findKubeadm: () => kubeadmOf('1.36') },
 	];
 }

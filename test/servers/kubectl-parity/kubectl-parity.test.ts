@@ -12,7 +12,7 @@ describe('Quorum and real kubectl reach the same server as the same user @releas
 	before(async function () {
 		this.timeout(300_000);
 		dir = makeTempDir('parity');
-		const { file } = await ensureKubernetes('kubectl', '1.36');
+		const { file } = await ensureKubernetes('kubectl');
 		const script = join(import.meta.dirname, 'run-cases.ts');
 		results = JSON.parse(await run('unshare', ['--net', '--mount', process.execPath, script, dir, file]));
 	});
