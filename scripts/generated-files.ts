@@ -11,7 +11,6 @@ import { type Check } from '../src/engine/check.ts';
 import { inputSchemaOf, type Tool } from '../src/mcp/tool.ts';
 import { tools } from '../src/mcp/tools/index.ts';
 import { severities } from '../src/model/finding.ts';
-import { idsOf } from '../src/model/former-check-ids.ts';
 import { etcdSchema, kubeadmSchema } from '../src/config/schema/json-schema.ts';
 import { causes as etcdCauses } from '../src/causes/etcd/index.ts';
 import { clusterCauses } from '../src/causes/index.ts';
@@ -100,12 +99,10 @@ function severitySetting(): Json {
 	return {
 		...objectSetting(1, '%setting.severity%'),
 		properties: Object.fromEntries(
-			checks.flatMap(({ id }) =>
-				idsOf(id).map(name => [
-					name,
-					{ type: 'string', enum: [...severities, 'off'], markdownDescription: `%severity.${id}%` },
-				]),
-			),
+			checks.map(({ id }) => [
+				id,
+				{ type: 'string', enum: [...severities, 'off'], markdownDescription: `%severity.${id}%` },
+			]),
 		),
 	};
 }

@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { format, resolveConfig } from 'prettier';
 
@@ -29,9 +30,10 @@ export const vscodePagePath = 'docs/vscode.md';
 /** The reference of all commands and settings, from the manifest of the extension. */
 export async function vscodePage(): Promise<string> {
 	const contributions = await readContributions();
+	const sources = globSync('src/vscode/**/*.ts').map(path => readFileSync(path, 'utf8'));
 	const commands = contributions.commands
 		.toSorted((a, b) => a.title.localeCompare(b.title, 'en'))
-		.map(({ command, title }) => [title, `\`${command}\``, placesOf(command, contributions).join('; ')]);
+		.map(({ command, title }) => [title, `\`${command}\``, placesOf(command, contributions, sources).join('; ')]);
 	const settings = contributions.configuration.flatMap(({ properties }) => Object.entries(properties));
 	const parts = [
 		'# VS Code commands and settings',
@@ -54,7 +56,7 @@ async function readContributions(): Promise<Contributions> {
 	return manifest.contributes;
 }
 
-function placesOf(command: string, contributions: Contributions): string[] {
+function placesOf(command: string, contributions: Contributions, sources: readonly string[]): string[] {
 	const { commandPalette = [], ...menus } = contributions.menus;
 	const isHidden = commandPalette.some(item => item.command === command && item.when === 'false');
 	const places = new Set(isHidden ? [] : ['palette']);
@@ -63,7 +65,13 @@ function placesOf(command: string, contributions: Contributions): string[] {
 			places.add(menuName(menu, item, contributions));
 		}
 	}
-	return places.size > 0 ? [...places] : ['a link or button'];
+	if (places.size > 0) {
+		return [...places];
+	}
+	if (!sources.some(text => text.includes(`'${command}'`))) {
+		throw new Error(`No palette entry, menu, link or button offers ${command}. Offer it, or delete it.`);
+	}
+	return ['a link or button'];
 }
 
 function menuName(menu: string, { when = '' }: MenuItem, { views, submenus }: Contributions): string {

@@ -24,7 +24,6 @@ import { refutations } from '../causes/refutations.ts';
 import { readingEvents } from '../kubernetes/events/events.ts';
 import { logCauses } from '../causes/of-logs.ts';
 import { logChecks } from '../logs/checks/index.ts';
-import { presentIdOf } from '../model/former-check-ids.ts';
 import { hasKubernetes, type Rules } from './rules.ts';
 import { stopsWorkload } from '../kubernetes/analysis/workloads/stopped.ts';
 import { readingPods } from '../kubernetes/analysis/workloads/unsettled-pods.ts';
@@ -61,12 +60,11 @@ export function checksFor(collected: Collected): readonly Check[] {
 
 /** The checks of `all` that `only` names; all if it is empty. Throws `ExpectedError` for an ID that no check has. */
 export function chooseChecks(only: readonly string[], all: readonly Check[] = etcdChecks): readonly Check[] {
-	const ids = only.map(presentIdOf);
-	const unknownId = ids.find(id => ![...allChecks, ...hostChecks].some(check => check.id === id));
+	const unknownId = only.find(id => ![...allChecks, ...hostChecks].some(check => check.id === id));
 	if (unknownId !== undefined) {
 		throw new ExpectedError(t('Unknown check "{0}".', unknownId));
 	}
-	return only.length === 0 ? all : all.filter(check => ids.includes(check.id));
+	return only.length === 0 ? all : all.filter(check => only.includes(check.id));
 }
 
 /** The rules for any facts of a cluster. In a StatefulSet, their advice is that which works there. */

@@ -1,7 +1,7 @@
+import { resolve } from 'node:path';
 import type { Secrets } from '../connect/connect.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { caFromVariable } from './ca-from-variable.ts';
 import { readText } from '../base/node/read-file.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
 import { askPassword } from './ask-password.ts';
@@ -52,15 +52,20 @@ async function savedConnection(name: string, given: ThroughFlags): Promise<Enter
 	if (used.length > 0) {
 		notify(t('Connecting to "{0}" with {1}.', name, used.map(variableOf).join(', ')));
 	}
+	if (flags.cacert === undefined && given.cacert !== undefined && resolve(given.cacert) !== saved.caFile) {
+		notify(
+			t(
+				'Warning: ETCDCTL_CACERT is ignored because the connection "{0}" has its own CA. To replace it, use --cacert.',
+				name,
+			),
+		);
+	}
 	const { user, ...secrets } = await credentialsOf({ ...flags, user: flags.user ?? saved.user });
 	if (user !== undefined && secrets.password === undefined) {
 		throw new ExpectedError(t('The connection "{0}" requires a password. Use --password-file FILE.', name));
 	}
 	const { user: _user, ...anonymous } = saved;
-	const variable = given.fromVariables?.includes('cacert') ? given.cacert : undefined;
-	const sendsSecret = user !== undefined || secrets.token !== undefined;
-	const ca = variable === undefined ? {} : await caFromVariable(saved, variable, sendsSecret);
-	return { connection: { ...anonymous, ...ca, ...accessFlags(flags), ...(user !== undefined && { user }) }, secrets };
+	return { connection: { ...anonymous, ...accessFlags(flags), ...(user !== undefined && { user }) }, secrets };
 }
 
 async function typedConnection(flags: ThroughFlags): Promise<Entered> {

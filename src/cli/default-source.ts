@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isNodeHere } from '../host/node/read-state.ts';
-import { KubeconfigFiles, kubeconfigPaths } from '../kubernetes/client/kubeconfig/kubeconfig-files.ts';
+import { KubeconfigFiles, kubeconfigPaths, notesOnTilde } from '../kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import type { HostState } from '../model/host.ts';
 import { connectionOf, type EnterFlags } from './connection-of.ts';
 import { variableOf } from './etcdctl-flags.ts';
@@ -29,7 +29,7 @@ export async function defaultFlags(
 	if (kubeconfig !== undefined) {
 		return { kubeconfig };
 	}
-	const [problem] = found.flatMap(each => ('problem' in each ? [each.problem] : []));
+	const [problem] = [...found.flatMap(each => ('problem' in each ? [each.problem] : [])), ...notesOnTilde(process.env)];
 	throw new ExpectedError(
 		problem ??
 			t(

@@ -19,11 +19,7 @@ export function withoutGoForms(args: readonly string[], program: Command): strin
 	const words: string[] = [];
 	const rest = [...args];
 	let command = program;
-	// A subcommand can be the default, which is not named.
-	const optionOf = (name: string) =>
-		[command, ...(command === program ? [] : command.commands)]
-			.flatMap(({ options }) => options)
-			.find(({ long, short }) => name === long || name === short);
+	const optionOf = (name: string) => command.options.find(({ long, short }) => name === long || name === short);
 	for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
 		if (word === '--') {
 			return [...words, word, ...rest];

@@ -23,8 +23,8 @@ export interface Secrets {
 export async function accessOf(connection: Connection, secrets: Secrets): Promise<Access> {
 	const { through } = connection;
 	const dial = through && (await (await import('./members-of-pods.ts')).dialThroughPods(through));
-	const [ca, extraCa, cert, key] = await Promise.all(
-		[connection.caFile, connection.extraCaFile, connection.certFile, connection.keyFile].map(path => readPem(path)),
+	const [ca, cert, key] = await Promise.all(
+		[connection.caFile, connection.certFile, connection.keyFile].map(path => readPem(path)),
 	);
 	const given = connection.endpoints.map(url => normalizeEndpoint(url, isSecure(connection)));
 	const sockets = connection.acceptsSockets ? given.filter(socketOf) : [];
@@ -34,7 +34,7 @@ export async function accessOf(connection: Connection, secrets: Secrets): Promis
 		...(secrets.token !== undefined && { token: secrets.token }),
 		...(given.some(url => url.startsWith('http:')) && { acceptsPlainHttp: true }),
 		...(dial && { dial }),
-		...(ca && { ca: extraCa ? Buffer.concat([ca, Buffer.from('\n'), extraCa]) : ca }),
+		...(ca && { ca }),
 		...(cert && { cert }),
 		...(key && { key }),
 		...(secrets.passphrase !== undefined && { passphrase: secrets.passphrase }),

@@ -1,7 +1,6 @@
 import type { CheckId } from '../model/check-ids.ts';
 import type { FactName, Facts, ListFact } from '../model/facts.ts';
 import type { Finding, Outcome, ProblemData, Severity } from '../model/finding.ts';
-import { idsOf } from '../model/former-check-ids.ts';
 import type { Symptom } from '../model/symptom.ts';
 import type { Installation } from '../procedures/installation.ts';
 import type { Remedy } from '../procedures/remedy.ts';
@@ -135,7 +134,5 @@ export function isEnabled(check: Check, settings: CheckSettings): boolean {
 
 /** The severity that the user set for a check; undefined if not set. */
 export function severityIn({ severity }: CheckSettings, { id }: Check): Severity | 'off' | undefined {
-	return idsOf(id)
-		.map(each => severity[each])
-		.find(each => each !== undefined);
+	return severity[id];
 }

@@ -6,9 +6,9 @@ import { dataNotice } from './tool.ts';
 
 /**
  * A shorter JSON report for assistants, with the cluster first. `verdicts` contains only failed checks, most severe first;
- * `notChecked` contains each reason why checks could not run once. Calls that earlier releases had also get their IDs.
+ * `notChecked` contains each reason why checks could not run once, with the number of these checks.
  */
-export function reportAnswer(report: Report, quorum: string, unchecked: 'named' | 'counted' = 'named'): Answer {
+export function reportAnswer(report: Report, quorum: string): Answer {
 	const worstFirst = findingsOf(report).map(({ check }) => check);
 	const byKind = Map.groupBy(report.verdicts, ({ verdict }) => verdict.kind);
 	const of = (kind: CheckVerdict['verdict']['kind']) => byKind.get(kind) ?? [];
@@ -23,7 +23,6 @@ export function reportAnswer(report: Report, quorum: string, unchecked: 'named' 
 		notChecked: [...Map.groupBy(of('unknown'), reasonOf)].map(([reason, verdicts]) => ({
 			reason,
 			count: verdicts.length,
-			...(unchecked === 'named' && { checks: verdicts.map(({ check }) => check) }),
 		})),
 		counts: {
 			failed: failed.length,

@@ -3,12 +3,14 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { atOnce } from '../../src/base/at-once.ts';
+import { parseStored } from '../../src/base/stored-format.ts';
 import { lint } from '../../src/config/lint/lint.ts';
 import type { CheckSettings } from '../../src/engine/check.ts';
 import { findingsOf } from '../../src/engine/diagnose.ts';
 import { historyOfLines } from '../../src/kubernetes/events/history.ts';
 import { parseJournal } from '../../src/operations/journal.ts';
 import { parseRecording } from '../../src/report/recording.ts';
+import { runFormat } from '../../src/report/run-format.ts';
 import { readFavorites } from '../../src/vscode/kubernetes/favorites.ts';
 import { planOf, stepOf } from '../support/plans.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
@@ -61,6 +63,15 @@ describe('Data in an earlier form opens whole:', () => {
 		assert.equal(read?.cluster.identity?.revision, 0);
 	});
 
+	it('a run whose finding has a former ID and a former check', () => {
+		for (const text of textsOf('state/quorum/runs/*/*')) {
+			const { format: _, ...run } = JSON.parse(text);
+			const { verdict } = run.report.verdicts.find(each => each.verdict.kind === 'failed');
+			Object.assign(verdict.findings[0], { check: 'config/etcd-flag-twice', formerCheck: 'config/duplicate-key' });
+			assert.deepEqual(parseStored(runFormat, JSON.stringify(run)), { value: run });
+		}
+	});
+
 	it('favorites', () => {
 		assert.deepEqual(readFavorites(stateDouble({ favoriteContexts: ['a', 'b'] })), { keys: ['a', 'b'] });
 	});
@@ -78,32 +89,20 @@ function talos(component: string, flag: string): string {
 	return `version: v1alpha1\nmachine:\n  type: controlplane\ncluster:\n  ${component}:\n    extraArgs:\n      ${flag}: /a\n`;
 }
 
-/** Former ID, present ID, a file with the finding, and one with a finding that never had the former ID. */
+/** Former ID, present ID, and a file with the finding. */
 const moved = [
-	['config/apiserver-flag-unknown', 'config/flag-unknown', kubeadm('insecure-port', '0'), undefined],
-	[
-		'config/talos-etcd-invalid',
-		'config/flag-set-by-distribution',
-		talos('etcd', 'data-dir'),
-		talos('apiServer', 'etcd-cafile'),
-	],
-	[
-		'config/apiserver-storage-unusual',
-		'config/flag-value-invalid',
-		kubeadm('storage-backend', 'etcd2'),
-		kubeadm('audit-log-format', 'xml'),
-	],
+	['config/apiserver-flag-unknown', 'config/flag-unknown', kubeadm('insecure-port', '0')],
+	['config/talos-etcd-invalid', 'config/flag-set-by-distribution', talos('etcd', 'data-dir')],
+	['config/apiserver-storage-unusual', 'config/flag-value-invalid', kubeadm('storage-backend', 'etcd2')],
 	[
 		'config/apiserver-file-unmounted',
 		'config/flags-conflict',
 		pod('--encryption-provider-config-automatic-reload=true'),
-		pod('--oidc-client-id=a'),
 	],
 ] as const;
 
-for (const [former, present, file, other] of moved) {
+for (const [former, present, file] of moved) {
 	describe(`The former ID ${former}`, () => {
-		const comment = `# quorum-ignore-file: ${former}\n`;
 		const severitiesOf = (text: string, severity: CheckSettings['severity'] = {}): string[] => {
 			const { report } = lint([{ path: 'a.yaml', text }], { settings: { severity, params: {} }, targets: {}, now: 0 });
 			return findingsOf(report)
@@ -111,22 +110,16 @@ for (const [former, present, file, other] of moved) {
 				.map(finding => finding.severity);
 		};
 
-		it('works in a comment', () => {
-			assert.deepEqual(severitiesOf(file), ['error']);
-			assert.deepEqual(severitiesOf(comment + file), []);
+		it('hides nothing in a comment, but the present one does', () => {
+			assert.deepEqual(severitiesOf(`# quorum-ignore-file: ${former}\n${file}`), ['error']);
+			assert.deepEqual(severitiesOf(`# quorum-ignore-file: ${present}\n${file}`), []);
 		});
 
-		it('works in a setting, unless the present ID has one', () => {
-			assert.deepEqual(severitiesOf(file, { [former]: 'off' }), []);
-			assert.deepEqual(severitiesOf(file, { [former]: 'info' }), ['info']);
+		it('changes nothing in a setting, but the present one does', () => {
+			assert.deepEqual(severitiesOf(file, { [former]: 'off' }), ['error']);
+			assert.deepEqual(severitiesOf(file, { [former]: 'info' }), ['error']);
 			assert.deepEqual(severitiesOf(file, { [former]: 'off', [present]: 'warning' }), ['warning']);
 		});
-
-		if (other !== undefined) {
-			it(`hides no other finding of ${present}`, () => {
-				assert.deepEqual(severitiesOf(comment + other, { [former]: 'off' }), ['error']);
-			});
-		}
 	});
 }
 

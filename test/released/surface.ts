@@ -7,7 +7,6 @@ import { hostChecks } from '../../src/host/checks/index.ts';
 import { logChecks } from '../../src/logs/checks/index.ts';
 import { inputSchemaOf } from '../../src/mcp/tool.ts';
 import { tools } from '../../src/mcp/tools/index.ts';
-import { idsOf } from '../../src/model/former-check-ids.ts';
 import { diskChecks } from '../../src/storage/checks/index.ts';
 
 export type Names = Readonly<Record<string, readonly string[]>>;
@@ -45,7 +44,7 @@ export function surface(): Names {
 	const checks = [...allChecks, ...hostChecks, ...configChecks, ...diskChecks, ...logChecks];
 	const groups: Names = {
 		...commandLineNames(),
-		checks: checks.flatMap(({ id }) => idsOf(id)),
+		checks: checks.map(({ id }) => id),
 		parameters: checks.flatMap(({ id, params }) => Object.keys(params).map(param => `${id}.${param}`)),
 		reportFields: fieldsOf(JSON.parse(readFileSync('docs/report.schema.json', 'utf8')) as JsonSchema),
 		editorCommands: contributes.commands.map(({ command }) => command),

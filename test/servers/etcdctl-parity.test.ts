@@ -214,12 +214,12 @@ describe('The flags and variables of etcdctl', () => {
 		assert.deepEqual([offline.code, /quorum inspect \/data/.test(offline.stderr)], [2, true]);
 	});
 
-	it('show a Unix socket as local, also to the command that is the default of its group', async () => {
+	it('show a Unix socket as local, also to a command in a group', async () => {
 		const flags = [`--endpoints=unix://${folder}/etcd.sock`, '--insecure-transport=true'];
 		const { report } = await diagnose([...flags, '--window=0']);
 		assert.deepEqual(report.causes, []);
 		const saved = await quorum(
-			['snapshot', join(folder, 'open.db'), ...flags, '--yes', '--cluster', report.cluster.id],
+			['snapshot', 'save', join(folder, 'open.db'), ...flags, '--yes', '--cluster', report.cluster.id],
 			{
 				XDG_STATE_HOME: join(folder, 'state'),
 			},
@@ -265,21 +265,23 @@ describe('The flags and variables of etcdctl', () => {
 		assert.ok(idsOf(report).includes('etcd/tls-refused'));
 	});
 
-	it('add their CA to that of a saved connection without a password, with a warning', async () => {
+	it('leave the CA of a saved connection alone, with a warning, but --cacert replaces it', async () => {
 		const config = makeTempDir('saved-ca');
 		mkdirSync(join(config, 'quorum'));
 		const ownCa = pkiOf(mutual).ca.cert;
-		for (const [caFile, variable, warning] of [
-			[at.loginCa, ownCa, /trusted in addition/],
-			[ownCa, at.loginCa, /trusted in addition/],
-			[ownCa, join(config, 'missing.crt'), /ETCDCTL_CACERT is ignored/],
+		for (const [caFile, variable, flags, value, isIgnored] of [
+			[at.loginCa, ownCa, [], '', true],
+			[ownCa, at.loginCa, [], 'mutual\n', true],
+			[ownCa, join(config, 'missing.crt'), [], 'mutual\n', true],
+			[ownCa, ownCa, [], 'mutual\n', false],
+			[at.loginCa, at.loginCa, [`--cacert=${ownCa}`], 'mutual\n', false],
 		] as const) {
 			const saved = [{ name: 'lab', endpoints: [at.mutual], caFile }];
 			writeFileSync(join(config, 'quorum', 'connections.json'), JSON.stringify(saved));
 			const env = { ...variablesOf(carol), ETCDCTL_CACERT: variable, XDG_CONFIG_HOME: config };
-			const { stdout, stderr } = await quorum(['keys', 'get', 'carol', '--connection=lab'], env);
-			assert.equal(stdout, 'mutual\n', stderr);
-			assert.match(stderr, warning);
+			const { stdout, stderr } = await quorum(['keys', 'get', 'carol', '--connection=lab', ...flags], env);
+			assert.equal(stdout, value, stderr);
+			assert.equal(/ETCDCTL_CACERT is ignored/.test(stderr), isIgnored, stderr);
 		}
 	});
 

@@ -17,7 +17,7 @@ describe('Two clusters that save a snapshot to one path', function () {
 	it('keep the file and the record of the first, and the second fails', async () => {
 		const home = makeTempDir('owner');
 		const save = async ({ endpoints }) => {
-			const command = `snapshot daily --endpoints ${endpoints}`;
+			const command = `snapshot save daily --endpoints ${endpoints}`;
 			const [, id] = /Cluster ID: `(\w+)`/.exec((await quorum(home, `${command} --dry-run`)).stdout) ?? [];
 			return quorum(home, `${command} --yes --cluster ${id}`);
 		};

@@ -25,7 +25,9 @@ interface SaveFlags extends OperationFlags {
 
 export function snapshotCommand(exit: (code: number) => void): Command {
 	const command = new Command('snapshot').description(t('Save, verify, list and restore snapshots of a cluster'));
-	withOperationFlags(command.command('save', { isDefault: true }))
+	// Options without a command then print the list of commands.
+	command.allowUnknownOption().on('command:*', ([word = '']: readonly string[]) => refuseUnknown(command, word));
+	withOperationFlags(command.command('save'))
 		.description(t('Save a snapshot, verify it and add it to the snapshot catalog'))
 		.argument('[file]', t('path of the snapshot file (default: a new file in your snapshot folder)'))
 		.option('--output <file>', t('same as the file argument'))
@@ -38,10 +40,7 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 			t('number of verified snapshots to keep in the folder of the new one; older ones are deleted'),
 			count,
 		)
-		.action(async (file: string | undefined, flags: SaveFlags) => {
-			checkBareName(command, file, flags);
-			exit(await save(file, flags));
-		});
+		.action(async (file: string | undefined, flags: SaveFlags) => exit(await save(file, flags)));
 	withOperationFlags(withHosts(command.command('restore')))
 		.description(
 			t('Replace all data of a cluster with a snapshot; first saves the present state and shows what is lost'),
@@ -76,22 +75,13 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 	return command;
 }
 
-/** Without `save`, a word that does not look like a path can be a mistyped command. Scripts, which pass `--yes` or `--dry-run`, get a warning. */
-function checkBareName(snapshot: Command, word: string | undefined, { yes, dryRun }: SaveFlags): void {
-	if (word === undefined || snapshot.args[0] === 'save' || /[./\\]/.test(word)) {
-		return;
-	}
-	if (!yes && !dryRun) {
-		throw new ExpectedError(
-			t(
-				'Unknown command "snapshot {0}". Commands: {1}. To save a snapshot to a file with this name, use "snapshot save {0}".',
-				word,
-				snapshot.commands.map(each => each.name()).join(', '),
-			),
-		);
-	}
-	notify(
-		t('Warning: "snapshot {0}" is not a command, so "{0}" is used as a file name. Use "snapshot save {0}".', word),
+function refuseUnknown(snapshot: Command, word: string): never {
+	throw new ExpectedError(
+		t(
+			'Unknown command "snapshot {0}". Commands: {1}. To save a snapshot to a file with this name, use "snapshot save {0}".',
+			word,
+			snapshot.commands.map(each => each.name()).join(', '),
+		),
 	);
 }
 

@@ -20,7 +20,6 @@ import { withDecidedFixes } from './automatic-fixes.ts';
 import { capFinding } from './cap-findings.ts';
 import { findHome } from './document-homes.ts';
 import { withoutFollowUps } from './follow-ups.ts';
-import { withFormerSeverities } from './former-severities.ts';
 import { onceInFile } from './once-in-file.ts';
 import { withPatchFindings } from './patch-findings.ts';
 import { lintedWorkspace, placeInWorkspace, uncheckedFilesOf } from './place.ts';
@@ -79,7 +78,7 @@ export function lintParsed(
 	);
 	const patched = withPatchFindings(judged, facts.documents, targets, options.settings);
 	const decided = withDecidedFixes(patched, files, facts.documents, targets);
-	const report = withoutDocumentSecrets(withFormerSeverities(decided, options.settings), facts.documents);
+	const report = withoutDocumentSecrets(decided, facts.documents);
 	const placed = placeInWorkspace(
 		isNothing ? withoutPassed(report, isUnreadable) : weighFindings(report, set),
 		lintedWorkspace(set, skipped),

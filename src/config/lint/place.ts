@@ -100,7 +100,7 @@ function placeFinding(
 	}
 	const map = findResourceMap(finding);
 	const line = [place, map && locate(map, set)]
-		.map(each => each && suppressionOf(finding.check, each, set, finding.message, finding.formerCheck))
+		.map(each => each && suppressionOf(finding.check, each, set, finding.message))
 		.find(each => each !== undefined);
 	return {
 		finding: { ...finding, location: locationOf(place, set) },

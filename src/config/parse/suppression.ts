@@ -1,5 +1,4 @@
 import { memoize } from '../../base/memoize.ts';
-import { idsOf } from '../../model/former-check-ids.ts';
 import { lineStartsOf, positionIn, sourceFileOf } from './location.ts';
 import type { ManifestSet } from './parse.ts';
 import type { Place, Range, SourceFile } from './source.ts';
@@ -15,29 +14,21 @@ export function isSuppressed(check: string, place: Place, set: ManifestSet, mess
  * YAML language server: `# yaml-language-server-disable` above the line, for all messages or for those that contain
  * certain words.
  */
-export function suppressionOf(
-	check: string,
-	place: Place,
-	set: ManifestSet,
-	message = '',
-	formerCheck?: string,
-): number | undefined {
+export function suppressionOf(check: string, place: Place, set: ManifestSet, message = ''): number | undefined {
 	const source = sourceFileOf(place.path, set);
 	if (!hasComments(source)) {
 		return undefined;
 	}
 	const starts = lineStartsOf(source);
 	const lineAt = (index: number) => source.text.slice(starts[index] ?? 0, starts[index + 1]).replace(/\r?\n$/, '');
-	const ids = formerCheck === undefined ? idsOf(check) : [...idsOf(check), ...idsOf(formerCheck)];
-	const names = (index: number, comment: RegExp) =>
-		index >= 0 && idsIn(lineAt(index), comment).some(id => ids.includes(id));
+	const names = (index: number, comment: RegExp) => index >= 0 && idsIn(lineAt(index), comment).includes(check);
 	const lineOf = (offset: number) => positionIn(source, offset).line - 1;
 	const commentFor = (line: number) =>
 		names(line, behind) ? line : names(line - 1, ofNextLine) ? line - 1 : undefined;
 	const line = lineOf(place.start);
 	const found =
 		commentFor(line) ??
-		(isDisabled(lineAt(line - 1), `${ids.join(' ')} ${message}`) ? line - 1 : undefined) ??
+		(isDisabled(lineAt(line - 1), `${check} ${message}`) ? line - 1 : undefined) ??
 		findCommandWords(place, set)
 			.map(({ start }) => commentFor(lineOf(start)))
 			.find(index => index !== undefined) ??

@@ -21,8 +21,6 @@ export interface Connection extends StoredConnection, CommandLineFields {
 
 /** From the flags of etcdctl. Never read from a file. */
 export interface CommandLineFields {
-	/** Trusted in addition to `caFile`. */
-	readonly extraCaFile?: string;
 	/** Suffix of the service in the SRV records. */
 	readonly discoverySrvName?: string;
 	/** SRV records of endpoints without TLS are ignored. */

@@ -9,7 +9,7 @@ import type { Access } from '../../net/access.ts';
 import type { ExecPlugin } from './kubeconfig/exec-plugin.ts';
 import type { OpenIdLogin } from './kubeconfig/openid.ts';
 import { readItems, type KubeContext, type Kubeconfig } from './kubeconfig/kubeconfig.ts';
-import { checkConflicts, listOf, text, textsIn, type Fields } from './kubeconfig/kubeconfig-fields.ts';
+import { listOf, refuseConflicts, text, textsIn, type Fields } from './kubeconfig/kubeconfig-fields.ts';
 import { resolveContext } from './kubeconfig/resolve-context.ts';
 
 /** Address and credentials of a context. Contains secrets: never show or store it. */
@@ -21,8 +21,6 @@ export interface KubeAccess {
 	readonly namespace?: string;
 	readonly user: Signature;
 	readonly impersonate?: Readonly<Record<string, string[]>>;
-	/** Warnings about fields that are ignored. */
-	readonly notes?: readonly string[];
 }
 
 export type Signature =
@@ -106,7 +104,7 @@ async function accessOf(
 	if (!server) {
 		throw new ExpectedError(t('Cluster "{0}" has no valid server URL.', context.cluster));
 	}
-	const notes = checkConflicts(context.name, cluster, user);
+	refuseConflicts(context.name, cluster, user, server.protocol === 'https:');
 	const [ca, cert] = await Promise.all([
 		pem(cluster, 'certificate-authority', clusterFile),
 		pem(user, 'client-certificate', userFile),
@@ -134,7 +132,6 @@ async function accessOf(
 				? (inUrl ?? (await signatureOf(key ? withoutPlugin : user, userFile, context, withAuthority(cluster, ca))))
 				: { kind: 'none' },
 		impersonate: impersonationOf(user),
-		...(notes.length > 0 && { notes }),
 	};
 }
 

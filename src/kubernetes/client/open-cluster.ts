@@ -3,9 +3,9 @@ import { Discovery } from './discovery.ts';
 import type { EtcdCertificates } from './etcd-routes.ts';
 import { accessOfContext, type KubeAccess } from './kube-access.ts';
 import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig/kubeconfig.ts';
-import { KubeconfigFiles, kubeconfigPaths, pathsWithTilde } from './kubeconfig/kubeconfig-files.ts';
+import { KubeconfigFiles, kubeconfigPaths, notesOnTilde } from './kubeconfig/kubeconfig-files.ts';
 import { Lists } from './lists.ts';
-import { notesOnContext, resolveContext } from './kubeconfig/resolve-context.ts';
+import { notesOnContext } from './kubeconfig/resolve-context.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
@@ -39,34 +39,15 @@ export interface ClusterChoice {
 }
 
 export async function openCluster(choice: ClusterChoice, host: ApiHost): Promise<OpenCluster> {
-	const { all, problem } = await kubeconfigs(choice.file, host.env);
-	// The invalid file could define what the earlier ones do not, so a name could mean another cluster without it.
-	if (problem !== undefined && !definesChoice(all, choice)) {
-		throw new ExpectedError(problem);
-	}
+	// Notes are shown at once, because they can be the reason why the next step fails.
+	const onVariable = choice.file ? [] : notesOnTilde(host.env);
+	onVariable.forEach(note => host.onMessage?.(note));
+	const all = await kubeconfigs(choice.file, host.env);
 	const context = chooseContext(all, choice);
-	const notes = [
-		...(problem === undefined
-			? []
-			: [
-					t(
-						'A file of KUBECONFIG is invalid, so kubectl does not work. Quorum uses only the files before it. {0}',
-						problem,
-					),
-				]),
-		...(choice.file ? [] : pathsWithTilde(host.env)).map(path =>
-			t(
-				'KUBECONFIG contains {0}, which kubectl ignores. Quorum reads it after the other files. Replace ~ with the path of your home directory.',
-				path,
-			),
-		),
-		...notesOnContext(context, all),
-	];
-	// At once, because they can be the reason why the connection fails.
-	notes.forEach(note => host.onMessage?.(note));
+	const onContext = notesOnContext(context, all);
+	onContext.forEach(note => host.onMessage?.(note));
 	const access = await accessOfContext(context, all);
-	access.notes?.forEach(note => host.onMessage?.(note));
-	return { ...openWithAccess(access, context, host), notes: [...notes, ...(access.notes ?? [])] };
+	return { ...openWithAccess(access, context, host), notes: [...onVariable, ...onContext] };
 }
 
 /** `openCluster` with known credentials. */
@@ -82,42 +63,26 @@ export function openWithAccess(access: KubeAccess, context: KubeContext, host: A
 	};
 }
 
-/** The files up to the first unreadable one, and its problem. A specified file must exist and be readable. */
-async function kubeconfigs(
-	file: string | undefined,
-	env: NodeJS.ProcessEnv,
-): Promise<{ readonly all: Kubeconfig[]; readonly problem?: string }> {
+/** Like kubectl: no file may be invalid, and a specified one must exist. */
+async function kubeconfigs(file: string | undefined, env: NodeJS.ProcessEnv): Promise<Kubeconfig[]> {
 	if (file) {
-		return { all: [await readKubeconfig(file)] };
+		return [await readKubeconfig(file)];
 	}
 	const paths = kubeconfigPaths(env);
 	const found = await new KubeconfigFiles().read(paths);
 	if (found.length === 0) {
 		throw new ExpectedError(t('No kubeconfig found: {0} does not exist.', paths.join(', ') || 'KUBECONFIG'));
 	}
-	const all: Kubeconfig[] = [];
-	for (const each of found) {
+	return found.map(each => {
 		if ('problem' in each) {
-			return { all, problem: each.problem };
+			throw new ExpectedError(each.problem);
 		}
-		all.push(each);
-	}
-	return { all };
-}
-
-/** Whether these files define the chosen context, its cluster and its user. */
-function definesChoice(all: readonly Kubeconfig[], choice: ClusterChoice): boolean {
-	const context = all.flatMap(({ contexts }) => contexts).find(({ name }) => name === chosenName(all, choice));
-	const found = context && resolveContext(context, all);
-	return found?.cluster !== undefined && (found.user !== undefined || context?.user === '');
-}
-
-function chosenName(all: readonly Kubeconfig[], { context }: ClusterChoice): string | undefined {
-	return context || all.find(({ currentContext }) => currentContext !== undefined)?.currentContext;
+		return each;
+	});
 }
 
 function chooseContext(all: readonly Kubeconfig[], choice: ClusterChoice): KubeContext {
-	const name = chosenName(all, choice);
+	const name = choice.context || all.find(({ currentContext }) => currentContext !== undefined)?.currentContext;
 	if (name === undefined) {
 		throw new ExpectedError(
 			forFrontEnd({

@@ -37,11 +37,7 @@ export default tool({
 		const set = targets.filter(target => input[target] !== undefined);
 		const shown = Object.keys(input).length === 0 ? host.findShown?.() : undefined;
 		if (shown) {
-			return reportAnswer(
-				{ ...shown.report, cluster: { ...shown.report.cluster, name: shown.name } },
-				host.version,
-				'counted',
-			);
+			return reportAnswer({ ...shown.report, cluster: { ...shown.report.cluster, name: shown.name } }, host.version);
 		}
 		if (set.length !== 1) {
 			throw await askForTarget(t('Set exactly one of endpoints, connection, context and recording.'), host);

@@ -1,7 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { nearest } from '../../base/nearest.ts';
-import { presentIdOf } from '../../model/former-check-ids.ts';
 import { tool } from '../tool.ts';
 
 export default tool({
@@ -15,7 +14,7 @@ export default tool({
 	run: async ({ check = '' }, { readChecks }) => {
 		const sections = (await readChecks()).split(/^## /m).slice(1);
 		const byId = new Map(sections.map(section => [section.slice(0, section.indexOf('\n')).trim(), section]));
-		const section = byId.get(presentIdOf(check));
+		const section = byId.get(check);
 		if (section === undefined) {
 			const near = nearest(check, byId.keys());
 			throw new ExpectedError(

@@ -63,8 +63,6 @@ const problem = v.object({
 	peerId: v.exactOptional(text),
 	/** Names of the pods concerned, if the subject is their workload. */
 	pods: v.exactOptional(v.array(text)),
-	/** The check for files that reported this problem in an earlier release. Comments and settings for it still apply. */
-	formerCheck: v.exactOptional(text),
 });
 
 export type Finding = Infer<typeof findingShape>;
@@ -87,4 +85,6 @@ export const findingShape = v.object({
 	firstSeenAt: v.exactOptional(moment),
 	/** Set if it is more severe than in the run before. */
 	previousSeverity: v.exactOptional(severity),
+	/** Only earlier releases could store it. */
+	formerCheck: v.exactOptional(text),
 });

@@ -8,7 +8,6 @@ import { shownCommands } from '../../engine/shown-commands.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { severities, type Finding, type Severity } from '../../model/finding.ts';
-import { idsOf } from '../../model/former-check-ids.ts';
 import { gradeFinding } from '../../report/grade.ts';
 import { statusDocumentOf } from '../documents/status-document.ts';
 import { finderOf, statusLocation } from './finding-location.ts';
@@ -78,9 +77,7 @@ export async function markersOf(
 /** On the scale of the cards, unless the user has chosen the severity of the check. */
 function decideSeverity({ report }: SessionRun, finding: Finding): Severity {
 	const chosen = Object(workspace.getConfiguration('quorum').get('severity'));
-	return idsOf(finding.check).some(id => chosen[id] === finding.severity)
-		? finding.severity
-		: gradeFinding(report, finding);
+	return chosen[finding.check] === finding.severity ? finding.severity : gradeFinding(report, finding);
 }
 
 /** In steps, because each object is parsed to find its line. */

@@ -5,6 +5,7 @@
 import { hosts } from './stage.ts';
 
 const [a, b] = ['https://127.0.0.1:6443', 'https://127.0.0.1:6444'];
+const plain = 'http://127.0.0.1:8001';
 const ca = 'certificate-authority: $PKI/ca.crt';
 const item = (kind, name, fields) => `- name: ${name}\n  ${kind}:\n    ${fields.replaceAll('\n', '\n    ')}\n`;
 const clusters = (server = a, fields = ca) => `clusters:\n${item('cluster', 'c', `server: ${server}\n${fields}`)}`;
@@ -65,18 +66,23 @@ const merging = {
 		says: /first: Invalid YAML in line 1/,
 		rows: ['*w: B two'],
 	}),
-	'an invalid last file': two(whole(), 'clusters: [', 'fails', {
-		quorum: 'A one',
-		says: /only the files before it.*other: Invalid YAML/,
-	}),
+	'an invalid last file': two(whole(), 'clusters: [', 'fails', { says: /other: Invalid YAML/, rows: ['*x: A one'] }),
 	'an invalid file that may define the user': two(head() + clusters() + contexts(), 'users: [', 'fails', {
-		says: /^(?!.*only the files).*other: Invalid YAML/,
+		says: /other: Invalid YAML/,
 	}),
 	'missing, empty and repeated files': listed(':missing::empty:/dev/null:config:./config:', 'A one'),
 	'a directory in the list': listed('.kube:config', 'fails', { says: /not a regular file/ }),
 	'no KUBECONFIG': listed(undefined, 'B two'),
 	'an empty KUBECONFIG': listed('', 'B two'),
-	'a tilde in KUBECONFIG': listed('~/.kube/config:config', 'A one', { says: /which kubectl ignores/ }),
+	'a tilde in KUBECONFIG': listed('~/.kube/config:config', 'A one', { says: /does not expand ~/ }),
+	'a context behind a tilde': listed('~/.kube/config:config', 'fails', {
+		args: '--context w',
+		says: /does not expand ~[^]*"w" not found/,
+	}),
+	'only a tilde in KUBECONFIG': listed('~/.kube/config', 'default anonymous', {
+		quorum: 'fails',
+		says: /does not expand ~[^]*No kubeconfig found/,
+	}),
 	'--kubeconfig besides KUBECONFIG': listed('config', 'B two', { args: '--kubeconfig .kube/config' }),
 	'--kubeconfig without the context': listed('config', 'fails', {
 		args: '--kubeconfig .kube/config --context x',
@@ -123,7 +129,15 @@ const syntax = {
 	'null sections': two('clusters: null\ncontexts:\nusers: []\n', second(), 'B two'),
 	'two documents': file(`---\n${whole()}---\n${second()}`, 'A one'),
 	'a user without a name': file(whole().replace('user: u', 'user: ""').replace('name: u', 'name: ""'), 'A one'),
-	'a name twice': refused(whole() + item('user', 'u', 'token: two'), /"u" occurs twice in users/, { quorum: 'A one' }),
+	'a name twice': refused(whole() + item('user', 'u', 'token: two'), /"u" occurs twice in users/),
+	'an unused name twice': refused(whole() + item('user', 'v', 'token: two').repeat(2), /"v" occurs twice in users/),
+	'two contexts without a name': refused(
+		head() + clusters() + users() + contexts() + item('context', '""', 'cluster: c').repeat(2),
+		/"" occurs twice in contexts/,
+	),
+	'a name twice in the last file': two(whole(), clusters() + item('cluster', 'c', `server: ${b}`), 'fails', {
+		says: /other: the name "c" occurs twice in clusters/,
+	}),
 	'another kind': refused(whole().replace('kind: Config', 'kind: Pod'), /not a kubeconfig/),
 	'a number for a text': user('token: 0123', 'fails', { quorum: 'A 0123' }),
 };
@@ -139,9 +153,17 @@ const credentials = {
 	'a token with a line break': refused(whole('token: "a\\nb"'), /contains a line break/),
 	'basic authentication': user('username: bob\npassword: "pä:ss"', 'A basic:bob:pä:ss'),
 	'a password that looks like a time': user('username: bob\npassword: 12:30', 'A basic:bob:12:30'),
-	'token and password': refused(whole('token: one\nusername: bob\npassword: a'), /ignores "username"/, {
-		quorum: 'A one',
-	}),
+	'token and password': refused(whole('token: one\nusername: bob\npassword: a'), /both "token" and "username"/),
+	'token and a password without a name': refused(whole('token: one\npassword: a'), /both "token" and "password"/),
+	'token and password without TLS': refused(whole('token: one\nusername: bob', plain, ''), /both "token" and/),
+	'token and password of an unused user': file(whole() + item('user', 'v', 'token: two\nusername: bob'), 'A one'),
+	'tokenFile and username': refused(whole('tokenFile: token\nusername: bob'), /both "tokenFile" and/, stored('a')),
+	'tokenFile and a password without a name': user('tokenFile: token\npassword: a', 'A stored', stored('stored')),
+	'tokenFile and username without TLS': file(
+		whole('tokenFile: token\nusername: bob', plain, ''),
+		'plain anonymous',
+		stored('a'),
+	),
 	'a login in the URL': cluster('https://bob:a%40b@127.0.0.1:6443', ca, 'A basic:bob:a@b'),
 	'an OpenID Connect token': user(
 		`auth-provider: {name: oidc, config: {client-id: a, idp-issuer-url: "${b}", id-token: ${idToken}}}`,
@@ -162,8 +184,15 @@ const credentials = {
 	),
 	'certificate data and file': refused(
 		whole(`${pair('client')}\nclient-certificate-data: $DATA(client.crt)`),
-		/ignores "client-certificate"/,
-		{ quorum: 'A cert:alice' },
+		/both "client-certificate-data" and "client-certificate"/,
+	),
+	'key data and file': refused(
+		whole(`${pair('client')}\nclient-key-data: $DATA(client.key)`),
+		/both "client-key-data" and "client-key"/,
+	),
+	'key data and file without a certificate': user(
+		'client-key: missing\nclient-key-data: $DATA(client.key)\ntoken: one',
+		'A one',
 	),
 	'a key without a certificate': user('client-key: missing\ntoken: one', 'A one'),
 	'a certificate without a key': refused(whole('client-certificate: $PKI/client.crt'), /must be set together/),
@@ -192,8 +221,7 @@ const servers = {
 	}),
 	'an expired server certificate': cluster('https://127.0.0.1:6445', ca, 'fails', { says: /has expired/ }),
 	'CA data and file': cluster(a, `${ca}\ncertificate-authority-data: $DATA(ca.crt)`, 'fails', {
-		says: /ignores "certificate-authority"/,
-		quorum: 'A one',
+		says: /both "certificate-authority-data" and "certificate-authority"/,
 	}),
 	'no CA': trusting({}, 'fails', { says: /not trusted/ }),
 	'a CA of the system': cluster('https://127.0.0.1:6446', '', 'public one'),
@@ -207,6 +235,11 @@ const servers = {
 	'insecure-skip-tls-verify and a CA': cluster(a, `${other}\ninsecure-skip-tls-verify: true`, 'fails', {
 		says: /sets both/,
 	}),
+	'insecure-skip-tls-verify and a CA without TLS': cluster(
+		plain,
+		`${ca}\ninsecure-skip-tls-verify: true`,
+		'plain anonymous',
+	),
 	'an address that is not in the certificate': cluster('https://127.0.0.2:6443', ca, 'fails', {
 		says: /not valid for/,
 	}),
@@ -348,6 +381,9 @@ const plugins = {
 		'A yaml',
 	),
 	'a plugin that fails': plugin(exec(), '#!/bin/sh\necho Log in. >&2; exit 3', 'fails', { says: /code 3: Log in/ }),
+	'a plugin and an auth provider': plugin(`auth-provider: {name: oidc}\n${exec()}`, constant, 'fails', {
+		says: /both "exec" and "auth-provider"/,
+	}),
 	'a plugin and a token': plugin(`token: one\n${exec()}`, constant, 'A one'),
 	'a plugin and a certificate': plugin(`${pair('client')}\n${exec()}`, constant, 'A cert:alice'),
 };

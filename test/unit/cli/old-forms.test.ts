@@ -1,30 +1,30 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { listContexts } from '../../../src/kubernetes/client/kubeconfig/contexts.ts';
 import { kubeconfigPaths } from '../../../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import { readKubeconfig } from '../../../src/kubernetes/client/kubeconfig/kubeconfig.ts';
-import { notesOnContext } from '../../../src/kubernetes/client/kubeconfig/resolve-context.ts';
 import { homeFolder } from '../../../src/base/node/state-folder.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
 describe('An old form', function () {
 	this.timeout(60_000);
 
-	it('with ~ in KUBECONFIG is read after the files that kubectl reads', () => {
-		assert.deepEqual(kubeconfigPaths({ KUBECONFIG: '~/a:/b' }), ['/b', join(homeFolder(), 'a')]);
+	it('with ~ in KUBECONFIG is not expanded, and a note says so', async () => {
+		const env = { KUBECONFIG: '~/a:/b' };
+		assert.deepEqual(kubeconfigPaths(env, ['~/c']), [resolve('~/a'), '/b', join(homeFolder(), 'c')]);
+		assert.match((await listContexts(env, [])).problems.join(), /contains ~\/a\. .* does not expand ~/);
 	});
 
-	it('with a name twice in a kubeconfig uses the first item, with a warning', async () => {
+	it('with a name twice in a kubeconfig is refused', async () => {
 		const file = join(makeTempDir('twice'), 'config');
 		const clusters = ['https://first', 'https://second'].map(server => ({ name: 'c', cluster: { server } }));
 		writeFileSync(file, JSON.stringify({ clusters }));
-		const config = await readKubeconfig(file);
-		assert.equal(config.servers.get('c'), 'https://first');
-		assert.match(notesOnContext({ name: 'x', cluster: 'c', user: '' }, [config]).join(), /"c" occurs twice/);
+		await assert.rejects(readKubeconfig(file), /config: the name "c" occurs twice in clusters/);
 	});
 
-	it('with ETCDCTL_CACERT stands in for a missing CA of a saved connection, and warns otherwise', () => {
+	it('with ETCDCTL_CACERT never replaces the CA of a saved connection, even a missing one, and warns', () => {
 		const home = makeTempDir('saved-ca');
 		const caFile = join(home, 'ca.crt');
 		mkdirSync(join(home, 'quorum'));
@@ -40,7 +40,7 @@ describe('An old form', function () {
 			const { stdout, stderr } = spawnSync(process.execPath, args, { env: { HOME: home, XDG_CONFIG_HOME: home } });
 			return `${String(stdout)}${String(stderr)}`;
 		};
-		assert.match(run(), /^\/other\.crt\n[^]*ETCDCTL_CACERT is used/);
+		assert.match(run(), /^\S+ca\.crt\n[^]*ETCDCTL_CACERT is ignored/);
 		writeFileSync(caFile, '');
 		assert.match(run(), /^\S+ca\.crt\n[^]*ETCDCTL_CACERT is ignored/);
 	});

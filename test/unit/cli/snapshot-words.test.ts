@@ -2,18 +2,34 @@ import assert from 'node:assert/strict';
 import { runInProcess } from '../../support/run-in-process.ts';
 
 describe('A word after "snapshot"', () => {
-	/** With this conflict, a save ends before it connects. */
-	const stderrOf = async (...words: readonly string[]) =>
-		(await runInProcess(['snapshot', '--output', 'other.db', ...words], '.')).stderr;
+	const snapshot = (...words: readonly string[]) => runInProcess(['snapshot', ...words], '.');
 
-	it('is not the name of a file without --yes', async () => {
-		for (const word of ['restor', 'status', 'restore']) {
-			assert.match(await stderrOf(word), new RegExp(`Unknown command "snapshot ${word}"`));
+	it('is not the name of a file, and the error names "snapshot save"', async () => {
+		for (const [word, ...flags] of [
+			['restor'],
+			['status'],
+			['backup.db'],
+			['nightly', '--yes'],
+			['a/b', '--dry-run'],
+		]) {
+			const { code, stderr } = await snapshot(word, ...flags);
+			assert.equal(code, 2);
+			assert.match(stderr, new RegExp(`Unknown command "snapshot ${word}".* use "snapshot save ${word}"`));
 		}
 	});
 
-	it('is a file in a script, with a warning', async () => {
-		assert.match(await stderrOf('nightly', '--yes'), /Warning: .*Use "snapshot save nightly"[^]*not both/);
+	it('is required, or the commands are listed', async () => {
+		for (const words of [[], ['--output', 'a.db', '--yes'], ['--yes', 'a.db']]) {
+			const { code, stderr } = await snapshot(...words);
+			assert.equal(code, 2);
+			assert.match(stderr, /^Usage: quorum snapshot [^]*^ +save /m);
+		}
+	});
+
+	it('has its own unknown options refused', async () => {
+		const { code, stderr } = await snapshot('list', '--formt', 'json');
+		assert.equal(code, 2);
+		assert.match(stderr, /unknown option '--formt'/);
 	});
 
 	it('is refused before any connection if the file exists', async () => {
@@ -21,8 +37,8 @@ describe('A word after "snapshot"', () => {
 		assert.match(stderr, /already exists and was not overwritten/);
 	});
 
-	it('is a file if it looks like a path, or follows "save"', async () => {
-		assert.match(await stderrOf('backup.db'), /not both/);
-		assert.match((await runInProcess(['snapshot', 'save', 'backup', '--output', 'other'], '.')).stderr, /not both/);
+	it('is a file if it follows "save"', async () => {
+		// With this conflict, a save ends before it connects.
+		assert.match((await snapshot('save', 'backup', '--output', 'other')).stderr, /not both/);
 	});
 });

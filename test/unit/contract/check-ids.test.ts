@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { checks } from '../../../scripts/generated-files.ts';
 import { dependentSymptoms } from '../../../src/engine/dependent-checks.ts';
-import { idsOf } from '../../../src/model/former-check-ids.ts';
 import * as otherLists from '../../../src/model/symptom-checks.ts';
 import { symptoms, type Symptom } from '../../../src/model/symptom.ts';
 
@@ -23,7 +22,7 @@ describe('check IDs', () => {
 		const ofCauses = sources.flatMap(({ text }) =>
 			[...text.matchAll(/\b(?:id|cause): '([^']+)'/g)].map(([, id]) => id),
 		);
-		const known = new Set([...checks.flatMap(({ id }) => idsOf(id)), ...ofCauses]);
+		const known = new Set([...checks.map(({ id }) => id), ...ofCauses]);
 		const unknown = sources.flatMap(({ path, text }) =>
 			[...text.matchAll(anyId)].filter(([, id]) => !known.has(id)).map(([, id]) => `${path}: ${id}`),
 		);

@@ -15,7 +15,7 @@ interface Answer {
 		readonly check: string;
 		readonly findings?: readonly { readonly location?: { readonly line: number } }[];
 	}[];
-	readonly notChecked: readonly { readonly reason: string; readonly checks: readonly string[] }[];
+	readonly notChecked: readonly { readonly reason: string; readonly count: number }[];
 	readonly explanation: string;
 }
 
@@ -67,7 +67,10 @@ describe('quorum mcp', () => {
 		const answer = await call('diagnose', { endpoints: ['http://127.0.0.1:1'] });
 		assert.equal(answer.cluster.name, 'http://127.0.0.1:1');
 		assert.match(answer.summary, /etcd is not running at/);
-		assert.ok(answer.notChecked.flatMap(({ checks }) => checks).includes('etcd/alarm-nospace'));
+		assert.deepEqual(Object.keys(answer.notChecked[0]), ['reason', 'count']);
+		const notChecked = answer.notChecked.reduce((sum, { count }) => sum + count, 0);
+		assert.equal(notChecked, answer.counts.unknown);
+		assert.ok(notChecked > answer.counts.passed);
 	});
 
 	it('does not connect without a cluster from the assistant', async () => {
@@ -105,5 +108,6 @@ describe('quorum mcp', () => {
 	it('explains a check, and suggests a similar ID for an unknown one', async () => {
 		assert.match((await call('explain_check', { check: 'etcd/alarm-nospace' })).explanation, /\*What to do:\*/);
 		assert.match(await problem('explain_check', { check: 'etcd/alarm-nospce' }), /etcd\/alarm-nospace/);
+		assert.match(await problem('explain_check', { check: 'config/etcd-flag-twice' }), /Unknown check/);
 	});
 });

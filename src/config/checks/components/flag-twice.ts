@@ -73,12 +73,7 @@ function* judgeBothNames(root: Site, around: Surroundings): Generator<Problem> {
 		const problem = problemAtSettings([old, heir], message);
 		const fix = (old.text === heir.text ? removeRedundant : removeSetting)(t('Remove the old name'), old);
 		if (problem) {
-			yield {
-				...problem,
-				severity: 'error',
-				...(fix && { fix }),
-				...(heir.source && { formerCheck: 'config/etcd-flag-deprecated' }),
-			};
+			yield { ...problem, severity: 'error', ...(fix && { fix }) };
 		}
 	}
 }

@@ -133,6 +133,5 @@ function describeUnknownItem(
 	});
 	// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
 	const isStable = setting.isField && gap?.kind === 'unversioned';
-	const problem = asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
-	return setting.flag === 'storage-backend' ? { ...problem, formerCheck: 'config/apiserver-storage-unusual' } : problem;
+	return asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
 }

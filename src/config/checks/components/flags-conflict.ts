@@ -74,7 +74,6 @@ function judge(component: Component, rule: FlagRule): Problem | undefined {
 	return {
 		...(isUnsure && { severity: 'warning' }),
 		...asUnknown(problem, isOfValue || mayPredate ? gap : undefined),
-		...(rule.formerCheck !== undefined && { formerCheck: rule.formerCheck }),
 	};
 }
 

@@ -24,12 +24,11 @@ export default configCheck({
 				const isDenied =
 					deniedByTalos[name]?.includes(flag) || (isNew && name === 'kube-apiserver' && deniedSinceTalos14.test(flag));
 				if (isTalos && isDenied) {
-					const problem = problemAt(nameSite, t('Talos sets "{0}" itself.', flag), {
+					yield problemAt(nameSite, t('Talos sets "{0}" itself.', flag), {
 						part: namePart,
 						fix: removeSetting(t('Remove the argument'), setting),
 						remedy: adviseOnUnknownName(flag, undefined),
 					});
-					yield name === 'etcd' ? { ...problem, formerCheck: 'config/talos-etcd-invalid' } : problem;
 				} else if (!isTalos && name === 'etcd' && flag === 'listen-peer-urls' && setting.text?.includes('https:')) {
 					// Source: k3s-io/k3s#11012.
 					const message = t(

@@ -25,7 +25,6 @@ export default configCheck({
 		const message = t('A new document starts here, but the separator "---" is missing.');
 		const fix = { title: t('Insert ---'), edits: [{ document: id, kind: 'insertSeparator' }] } as const;
 		const severity = kinds.some(each => /^(?:kube|apiserver)/.test(each)) ? 'error' : 'warning';
-		const problem = problemAt(entriesOf(root)[0] ?? root, message, { part: 'key', fix, severity });
-		yield { ...problem, formerCheck: 'config/duplicate-key' };
+		yield problemAt(entriesOf(root)[0] ?? root, message, { part: 'key', fix, severity });
 	},
 });

@@ -15,9 +15,7 @@ export default configCheck({
 	kinds: [...processKinds, 'kubeadm/ClusterConfiguration'],
 	*each(root, around) {
 		for (const process of effectiveComponents(root, around, 'etcd')) {
-			for (const problem of findMemberListProblems(process)) {
-				yield process.pod ? { ...problem, formerCheck: 'config/etcd-flag-set-by-kubeadm' } : problem;
-			}
+			yield* findMemberListProblems(process);
 			const state = settingOf(process, 'initial-cluster-state');
 			if (process.origin === 'etcd-config' && state?.text !== undefined && !['new', 'existing'].includes(state.text)) {
 				yield problemAt(state.site, t('"{0}" is not valid. Use "new" or "existing".', state.text));

@@ -57,7 +57,6 @@ export default configCheck({
 				yield process.pod
 					? {
 							...problem,
-							formerCheck: 'config/etcd-flag-set-by-kubeadm',
 							remedy: t(
 								'kubeadm mounts only dataDir and the folder etcd in certificatesDir. Use a path in one of them, or set dataDir.',
 							),

@@ -23,8 +23,6 @@ export interface FlagRule {
 	readonly when?: string;
 	/** The rule does not apply if one of these terms holds, or may hold. */
 	readonly unless?: readonly string[];
-	/** The check that reported it in earlier releases. */
-	readonly formerCheck?: string;
 }
 
 // Safe because a test validates every entry.

@@ -1,4 +1,4 @@
-import { KubeconfigFiles, kubeconfigPaths } from './kubeconfig-files.ts';
+import { KubeconfigFiles, kubeconfigPaths, notesOnTilde } from './kubeconfig-files.ts';
 import type { KubeContext, Kubeconfig } from './kubeconfig.ts';
 import { notesOnContext, resolveContext } from './resolve-context.ts';
 import { t } from '../../../base/localize.ts';
@@ -86,7 +86,7 @@ export async function listContexts(env: NodeJS.ProcessEnv, more: readonly string
 				isCurrent: config === current && context.name === setting?.currentContext,
 			})),
 		),
-		problems: found.flatMap(each => ('problem' in each ? [each.problem] : [])),
+		problems: [...found.flatMap(each => ('problem' in each ? [each.problem] : [])), ...notesOnTilde(env)],
 		paths,
 	};
 }

@@ -20,47 +20,44 @@ export function listOf(value: unknown): readonly unknown[] {
 	return Array.isArray(value) ? value : [];
 }
 
-/**
- * kubectl refuses fields that exclude each other. Returns a warning for each such pair, and throws if going on would drop
- * the verification of the server or a part of the identity.
- */
-export function checkConflicts(context: string, cluster: Fields, user: Fields): string[] {
+/** Throws `ExpectedError` for the fields that kubectl refuses together. */
+export function refuseConflicts(context: string, cluster: Fields, user: Fields, isTls: boolean): void {
 	const all = { ...cluster, ...user };
 	const isSet = (key: string): boolean =>
 		key === 'exec' || key === 'auth-provider'
 			? isObject(all[key])
 			: all[key] === true || text(all, key) !== undefined || isFilled(all[key]);
-	const skip = 'insecure-skip-tls-verify';
-	const authority = ['certificate-authority', 'certificate-authority-data'].find(isSet);
-	if (authority !== undefined && isSet(skip)) {
-		throw new ExpectedError(t('Context {0} sets both "{1}" and "{2}". Remove one of them.', context, authority, skip));
+	const hasCertificate = isSet('client-certificate') || isSet('client-certificate-data');
+	const pairs = [...exclusive, ...(isTls ? exclusiveWithTls : []), ...(hasCertificate ? [keyFields] : [])];
+	const both = pairs.find(keys => keys.every(isSet));
+	if (both !== undefined) {
+		throw new ExpectedError(t('Context {0} sets both "{1}" and "{2}". Remove one of them.', context, ...both));
 	}
 	const alone = ['as-uid', 'as-groups', 'as-user-extra'].find(key => isSet(key) && !isSet('as'));
 	if (alone !== undefined) {
 		throw new ExpectedError(t('Context {0} sets "{1}" without "as", the user to impersonate.', context, alone));
 	}
-	return exclusive
-		.filter(keys => keys.every(isSet))
-		.map(keys =>
-			t(
-				'Context {0} sets both "{1}" and "{2}". Quorum ignores "{2}", but kubectl refuses the context. Remove one of them.',
-				context,
-				...keys,
-			),
-		);
 }
 
 function isFilled(value: unknown): boolean {
 	return typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 }
 
-/** The second field of each pair is ignored. Source: client-go, tools/clientcmd/validation.go and transport */
+/** Source: client-go, tools/clientcmd/validation.go */
 const exclusive = [
 	['certificate-authority-data', 'certificate-authority'],
 	['client-certificate-data', 'client-certificate'],
-	['client-key-data', 'client-key'],
 	['token', 'username'],
 	['token', 'password'],
-	['tokenFile', 'username'],
 	['exec', 'auth-provider'],
+] as const;
+
+/** Without a certificate, the key is not read. */
+const keyFields = ['client-key-data', 'client-key'] as const;
+
+/** Without TLS, these fields are not read. Source: client-go, transport */
+const exclusiveWithTls = [
+	['certificate-authority', 'insecure-skip-tls-verify'],
+	['certificate-authority-data', 'insecure-skip-tls-verify'],
+	['tokenFile', 'username'],
 ] as const;

@@ -2,22 +2,23 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { delimiter, join, resolve } from 'node:path';
 import { messageOf } from '../../../base/errors.ts';
+import { t } from '../../../base/localize.ts';
 import { readKubeconfig, type Kubeconfig } from './kubeconfig.ts';
 import { serviceAccountToken } from './service-account.ts';
 import { homeFolder } from '../../../base/node/state-folder.ts';
 
-/**
- * The files that kubectl reads, and `more`: those of `KUBECONFIG` or else the default file, then the pod's service account.
- * kubectl does not expand `~`, so such a file comes after the others and cannot override them.
- */
+/** The files that kubectl reads, and `more`: those of `KUBECONFIG` or else the default file, then the pod's service account. */
 export function kubeconfigPaths(env: NodeJS.ProcessEnv, more: readonly string[] = []): string[] {
-	const listed = env['KUBECONFIG'] ? listedPaths(env).filter(path => !tilde.test(path)) : [defaultFile(env)];
-	const paths = [...listed, ...pathsWithTilde(env), ...serviceAccountToken(env), ...more];
-	return [...new Set(paths.map(path => resolve(path.replace(tilde, homeFolder()))))];
+	const listed = env['KUBECONFIG'] ? listedPaths(env) : [defaultFile(env)];
+	const paths = [...listed, ...serviceAccountToken(env), ...more.map(path => path.replace(tilde, homeFolder()))];
+	return [...new Set(paths.map(path => resolve(path)))];
 }
 
-export function pathsWithTilde(env: NodeJS.ProcessEnv): string[] {
-	return listedPaths(env).filter(path => tilde.test(path));
+/** Why a file of `KUBECONFIG` is not found although the user sees it. */
+export function notesOnTilde(env: NodeJS.ProcessEnv): string[] {
+	return listedPaths(env)
+		.filter(path => tilde.test(path))
+		.map(path => t('KUBECONFIG contains {0}. Like kubectl, Quorum does not expand ~. Use the full path.', path));
 }
 
 const tilde = /^~(?=[/\\]|$)/;

@@ -16,8 +16,6 @@ export interface Kubeconfig {
 	readonly users: ReadonlySet<string>;
 	/** Hashes of the items, such as `clusters/NAME`, and of the CA of a cluster, by `authority/NAME`. */
 	readonly digests: ReadonlyMap<string, string>;
-	/** Names that occur twice in a section. The first item counts. */
-	readonly repeated?: readonly { readonly section: Section; readonly name: string }[];
 }
 
 export interface KubeContext {
@@ -57,7 +55,17 @@ async function readWhole(file: string): Promise<Readonly<Record<string, unknown>
 	if (!isObject(value) || !['', 'Config'].includes(textOf(value['kind']))) {
 		throw new ExpectedError(t('{0} is not a kubeconfig.', file));
 	}
+	sections.forEach(section => refuseRepeated(file, section, itemsOf(value, section)));
 	return value;
+}
+
+/** Like kubectl, also if the context does not use that name. */
+function refuseRepeated(file: string, section: Section, items: readonly Readonly<Record<string, unknown>>[]): void {
+	for (const [name, named] of Map.groupBy(items, item => textOf(item['name']))) {
+		if (named.length > 1) {
+			throw new ExpectedError(t('{0}: the name "{1}" occurs twice in {2}. Rename or remove one.', file, name, section));
+		}
+	}
 }
 
 async function parse(text: string, file: string): Promise<unknown> {
@@ -79,12 +87,8 @@ function namesOf(file: string, config: Readonly<Record<string, unknown>>): Kubec
 	const currentContext = textOf(config['current-context']);
 	const inner = (item: Readonly<Record<string, unknown>>, key: string) => (isObject(item[key]) ? item[key] : {});
 	const contexts = listOf(config, 'contexts').map(item => contextOf(textOf(item['name']), inner(item, 'context')));
-	const repeated = sections.flatMap(section =>
-		[...itemsByName(config, section)].filter(([, items]) => items.length > 1).map(([name]) => ({ section, name })),
-	);
 	return {
 		file,
-		...(repeated.length > 0 && { repeated }),
 		...(currentContext !== '' && { currentContext }),
 		contexts,
 		servers: new Map(
@@ -133,18 +137,13 @@ function contextOf(name: string, { cluster, user, namespace }: Readonly<Record<s
 }
 
 function listOf(config: Readonly<Record<string, unknown>>, section: Section): Readonly<Record<string, unknown>>[] {
-	return [...itemsByName(config, section).values()].flatMap(items => items.slice(0, 1));
+	// A context that names no user or cluster gets the one without a name.
+	return itemsOf(config, section).filter(item => section !== 'contexts' || textOf(item['name']) !== '');
 }
 
-function itemsByName(
-	config: Readonly<Record<string, unknown>>,
-	section: Section,
-): Map<string, Readonly<Record<string, unknown>>[]> {
+function itemsOf(config: Readonly<Record<string, unknown>>, section: Section): Readonly<Record<string, unknown>>[] {
 	const list = config[section];
-	// A context that names no user or cluster gets the one without a name.
-	const items = Array.isArray(list) ? list.filter(isObject) : [];
-	const usable = items.filter(item => section !== 'contexts' || textOf(item['name']) !== '');
-	return Map.groupBy(usable, item => textOf(item['name']));
+	return Array.isArray(list) ? list.filter(isObject) : [];
 }
 
 function textOf(value: unknown): string {

@@ -20,16 +20,6 @@ export function notesOnContext({ name, cluster, user }: KubeContext, all: readon
 		return first ? differing.map(({ file }) => [first.file, file]) : [];
 	};
 	return [
-		...all.flatMap(({ file, repeated = [] }) =>
-			repeated.map(each =>
-				t(
-					'{0}: the name "{1}" occurs twice in {2}. Quorum uses the first one, but kubectl refuses the file. Rename or remove one.',
-					file,
-					each.name,
-					each.section,
-				),
-			),
-		),
 		...conflicts(`contexts/${name}`).map(([used, other]) =>
 			t('Context "{0}" differs between {1} and {2}. Like kubectl, Quorum uses the first file.', name, used, other),
 		),

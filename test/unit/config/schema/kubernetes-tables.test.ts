@@ -67,7 +67,7 @@ describe('Kubernetes tables', () => {
 		for (const [component, own] of Object.entries(rules as Readonly<Record<string, readonly Entry[]>>)) {
 			for (const rule of own) {
 				const names = rule['flags'] as readonly string[];
-				check(names.join(), rule, ['kind', 'flags', 'since', 'last', 'any', 'read', 'when', 'unless', 'formerCheck']);
+				check(names.join(), rule, ['kind', 'flags', 'since', 'last', 'any', 'read', 'when', 'unless']);
 				assert.ok(findFlagOrField(component, names[0]?.split(/[=:]/)[0] ?? ''), `${component} ${names.join()}`);
 			}
 		}
