@@ -18,7 +18,7 @@ In general, 0 means success, 1 means that Quorum found a problem, and 2 means th
 | \`recover assess\` | The data of a host is unknown, or the copies differ | |
 | \`snapshot save\` | Also: the file was saved, but the members differ, or \`--keep\` could delete nothing safely | |
 | \`member list\` | A member is down, or the member lists differ | |
-| \`keys list\`, \`keys get\` | The endpoints are not one cluster | |
+| \`keys list\`, \`keys get\` | The endpoints are not one cluster, or have different values of the key | |
 | \`alarm list\` | An alarm is active | |
 | \`snapshot list\` | A snapshot is missing, changed, of another cluster, or not confirmed by a majority | A record is unreadable |
 | \`plan list\` | | A journal is unreadable |

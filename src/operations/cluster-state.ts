@@ -139,6 +139,15 @@ export function memberNamed({ members }: ClusterState, wanted: string): MemberSt
 	return member;
 }
 
+/** Also throws if the member does not respond. */
+export function liveMemberNamed(state: ClusterState, wanted: string): LiveMember {
+	const member = memberNamed(state, wanted);
+	if (!isLive(member)) {
+		throw new ExpectedError(t('{0} does not respond: {1}', nameOrId(member), member.silence ?? ''));
+	}
+	return member;
+}
+
 /** The name with the ID; a member that never started has no name. */
 export function nameWithId({ name, id }: Pick<Member, 'name' | 'id'>): string {
 	return name === '' ? id : `${name} (${id})`;

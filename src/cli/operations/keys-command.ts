@@ -31,7 +31,7 @@ export function keysCommand(exit: (code: number) => void): Command {
 		.option('--reveal', t('show the values of secrets'))
 		.action(async (key: string, flags: ConnectionFlags & { readonly reveal?: boolean }) => {
 			const { valueInWords } = await words();
-			const { result: found, code } = await readKeys(flags, keys => keys.value(Buffer.from(key)));
+			const { result: found, code } = await readKeys(flags, keys => keys.value(Buffer.from(key)), key);
 			if (!found) {
 				throw new ExpectedError(t('There is no key {0}.', key));
 			}
@@ -76,13 +76,14 @@ function withChangeFlags(command: Command): Command {
 	);
 }
 
-/** Reads from one member, and says if the endpoints are not one cluster. */
+/** Reads from one member, and says if the endpoints are not one cluster, or have different values of `key`. */
 async function readKeys<T>(
 	flags: ConnectionFlags,
 	work: (keys: LiveKeys) => Promise<T>,
+	key?: string,
 ): Promise<{ readonly result: T; readonly code: number }> {
 	const entered = await enterOf(flags);
-	const [result, code] = await Promise.all([withKeysOf(entered, flags.timeout, work), reportDifferences(entered)]);
+	const [result, code] = await Promise.all([withKeysOf(entered, flags.timeout, work), reportDifferences(entered, key)]);
 	return { result, code };
 }
 

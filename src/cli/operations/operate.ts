@@ -25,14 +25,14 @@ export type Entered = Awaited<ReturnType<typeof enterOf>>;
 export async function operate(
 	given: OperationFlags,
 	planOf: (state: ClusterState, flags: OperationFlags) => Plan | Promise<Plan>,
-	{ comparesData = true } = {},
+	planKind?: string,
 ): Promise<number> {
 	const gate = await import('../../operations/gate/gate.ts');
 	const sources = await import('../../operations/gate/source.ts');
 	try {
 		const flags = await withSource(given);
 		const entered = await enterOf(flags);
-		const state = sources.withSource(await lookAt(entered, flags, comparesData), flags.from);
+		const state = sources.withSource(await lookAt(entered, flags, gate.needsHashes(planKind)), flags.from);
 		return await runPlan(await planOf(state, flags), runnerOf(entered, flags), flags);
 	} catch (error) {
 		if (error instanceof gate.GateRefusal) {
@@ -246,10 +246,10 @@ export async function queryState(flags: OperationFlags): Promise<ClusterState> {
 	return state;
 }
 
-/** For a command that has read from one member. Returns its exit code. */
-export async function reportDifferences({ connection, secrets }: Entered): Promise<number> {
+/** For a command that has read from one member, such as the value of `key`. Returns its exit code. */
+export async function reportDifferences({ connection, secrets }: Entered, key?: string): Promise<number> {
 	const { findDifferences } = await import('../../operations/run/cluster-state.ts');
-	const differences = await findDifferences(connection, secrets);
+	const differences = await findDifferences(connection, secrets, key);
 	notifyDifferences(differences);
 	return differences.length === 0 ? 0 : 1;
 }

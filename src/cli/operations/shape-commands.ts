@@ -13,7 +13,7 @@ export function defragCommand(exit: Exit): Command {
 		.argument('[member...]', t('members to defragment, by name, ID or endpoint (default: all voters)'))
 		.action(async (members: readonly string[], flags: OperationFlags) => {
 			const { defragmentPlan } = await import('../../operations/maintenance/defragment.ts');
-			exit(await operate(flags, state => defragmentPlan(state, members), { comparesData: false }));
+			exit(await operate(flags, state => defragmentPlan(state, members), 'defragment'));
 		});
 }
 
@@ -33,7 +33,7 @@ export function moveLeaderCommand(exit: Exit): Command {
 		.argument('[member]', t('new leader (default: the voter with the highest applied index)'))
 		.action(async (member: string | undefined, flags: OperationFlags) => {
 			const { moveLeaderPlan } = await import('../../operations/maintenance/move-leader.ts');
-			exit(await operate(flags, state => moveLeaderPlan(state, member), { comparesData: false }));
+			exit(await operate(flags, state => moveLeaderPlan(state, member), 'move-leader'));
 		});
 }
 
@@ -46,13 +46,13 @@ export function downgradeCommand(exit: Exit): Command {
 		.description(t('Check whether the cluster can be downgraded to this version'))
 		.action(async (version: string, flags: OperationFlags) => {
 			const { validateDowngradePlan } = await import('../../operations/maintenance/downgrade.ts');
-			exit(await operate(flags, state => validateDowngradePlan(state, version), { comparesData: false }));
+			exit(await operate(flags, state => validateDowngradePlan(state, version), 'downgrade-validate'));
 		});
 	withOperationFlags(command.command('cancel'))
 		.description(t('Cancel a downgrade that is in progress'))
 		.action(async (flags: OperationFlags) => {
 			const { cancelDowngradePlan } = await import('../../operations/maintenance/downgrade.ts');
-			exit(await operate(flags, cancelDowngradePlan, { comparesData: false }));
+			exit(await operate(flags, cancelDowngradePlan, 'downgrade-cancel'));
 		});
 	return command;
 }

@@ -63,12 +63,10 @@ export const calls = {
 			count: answer.int(4),
 		}),
 	}),
-	/** The time when Kubernetes created it distinguishes clusters with the same ID. The only value that is ever requested. */
-	firstNamespace: {
-		path: '/etcdserverpb.KV/Range',
-		request: encodeFields({ 1: '/registry/namespaces/kube-system', 7: true }),
-		read: answer => ({ revision: answer.message(1).int(3), value: answer.messages(2)[0]?.bytes(5) }),
-	},
+	/** The time when Kubernetes created it distinguishes clusters with the same ID. The only value that is requested unasked. */
+	firstNamespace: valueCall('/registry/namespaces/kube-system'),
+	/** For a key that the user wants to see. */
+	value: valueCall,
 	/** Linearizable; `memberList` returns what one member knows. */
 	memberListNow: {
 		path: '/etcdserverpb.Cluster/MemberList',
@@ -141,4 +139,22 @@ function readHash(answer: Message, hashRevision: number): DataHash {
 
 function readAuthStatus(answer: Message): Authentication {
 	return { enabled: answer.bool(2), authRevision: answer.int(3) };
+}
+
+/** A key at the present revision of one member. Only `revision` is set if the key does not exist. */
+export interface SeenValue {
+	readonly revision: number;
+	readonly value: Uint8Array | undefined;
+	readonly changedAt?: number | undefined;
+}
+
+function valueCall(key: string): Call<SeenValue> {
+	return {
+		path: '/etcdserverpb.KV/Range',
+		request: encodeFields({ 1: key, 7: true }),
+		read: answer => {
+			const [pair] = answer.messages(2);
+			return { revision: answer.message(1).int(3), value: pair?.bytes(5), changedAt: pair?.int(3) };
+		},
+	};
 }

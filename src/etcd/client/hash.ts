@@ -14,6 +14,8 @@ import { ProbeError } from '../../net/request-failure.ts';
 const retries = 10;
 const retryMs = 50;
 
+export const compacted = 'has been compacted';
+
 /**
  * HashKV of all members at one revision: the lowest of those that responded early. It reads all data of a member, so
  * members with large databases are hashed only if the user chooses it, one after another.
@@ -48,12 +50,24 @@ export function hashAll(
 	});
 }
 
+type Caller = Pick<MemberClient, 'call'>;
+
+/** Older versions hash the revision of the last compaction only if they are asked for their latest one. */
+export async function hashOf(client: Caller, revision: number, signal: AbortSignal): Promise<DataHash> {
+	try {
+		return await hashOnceApplied(client, revision, signal);
+	} catch (error) {
+		const isCompacted = error instanceof ProbeError && error.message.includes(compacted);
+		const latest = isCompacted ? await client.call(calls.hashKv(0)) : undefined;
+		if (latest?.revision !== revision) {
+			throw error;
+		}
+		return { ...latest, hashRevision: revision };
+	}
+}
+
 /** Waits a moment for a member that has not applied the revision yet. */
-export async function hashOf(
-	client: Pick<MemberClient, 'call'>,
-	revision: number,
-	signal: AbortSignal,
-): Promise<DataHash> {
+async function hashOnceApplied(client: Caller, revision: number, signal: AbortSignal): Promise<DataHash> {
 	for (let attempt = 1; ; attempt++) {
 		try {
 			return await client.call(calls.hashKv(revision));

@@ -31,6 +31,8 @@ export interface Comparison {
 	readonly unhashed: readonly string[];
 	/** Empty unless there are several sides, and their keys could be read. */
 	readonly missingKeys: readonly MissingKeys[];
+	/** Why keys that differ are not among them, in sentences. */
+	readonly whyUnlisted?: readonly string[];
 }
 
 /** A member can respond at several endpoints. */

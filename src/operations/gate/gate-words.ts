@@ -1,13 +1,14 @@
 import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
-import type { ClusterState, MemberState } from '../cluster-state.ts';
+import { nameOrId, type ClusterState, type MemberState } from '../cluster-state.ts';
 import type { MissingKeys, Side } from './comparison.ts';
 import { differencesIn, findListed, findRightSide, findWrongSides } from './source.ts';
 
 /** What the checks have found, and which keys differ. Empty if the members agree. */
 export function describeDifferences(state: ClusterState): string[] {
 	const messages = new Set(differencesIn(state).map(({ message }) => message));
-	return [...messages, ...(state.comparison?.missingKeys ?? []).map(keys => describeKeys(state, keys))];
+	const { missingKeys = [], whyUnlisted = [] } = state.comparison ?? {};
+	return [...messages, ...missingKeys.map(keys => describeKeys(state, keys)), ...whyUnlisted];
 }
 
 /** What is lost with the data of a member that differs from the right side. Empty for any other member. */
@@ -21,8 +22,12 @@ export function describeLoss(state: ClusterState, member: MemberState): string[]
 		({ has, lacks }) => has === own[0]?.endpoint && lacks === right?.[0]?.endpoint,
 	);
 	return [
-		t('The data of {0} differs from the data that the cluster keeps. Writes that only it has are lost.', nameSide(own)),
+		t(
+			'The data of {0} differs from the data that the cluster keeps. Writes that only it has are lost.',
+			nameOrId(member),
+		),
 		...(keys ?? []).map(each => describeKeys(state, each)),
+		...(state.comparison?.whyUnlisted ?? []),
 	];
 }
 

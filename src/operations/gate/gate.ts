@@ -42,6 +42,11 @@ const stances: Readonly<Record<string, Stance>> = {
 	snapshot: 'reports',
 };
 
+/** Whether the members must calculate hashes before a plan. They must if its kind is not known yet. */
+export function needsHashes(kind = ''): boolean {
+	return stances[kind] !== 'ignores-data';
+}
+
 /** The arguments of a command of Quorum, without the options for access and consent. */
 export type Words = readonly string[];
 
@@ -72,7 +77,7 @@ export class GateRefusal extends ExpectedError {
 export function passGate(state: ClusterState, kind: string, command?: Words, leaving?: MemberState): string[] {
 	const stance = stances[kind] ?? 'stops';
 	const seen = describeDifferences(state);
-	const counts = differencesIn(state).some(({ about }) => stance !== 'ignores-data' || about === 'identity');
+	const counts = differencesIn(state).some(({ about }) => needsHashes(kind) || about === 'identity');
 	if (!counts || stance === 'reports') {
 		return seen;
 	}

@@ -1,4 +1,3 @@
-import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
 import type { Status } from '../../model/facts.ts';
@@ -6,10 +5,9 @@ import { quorumOf } from '../../model/members.ts';
 import type { Answered } from '../../model/reply.ts';
 import {
 	isLive,
+	liveMemberNamed,
 	liveMembers,
 	liveVoters,
-	memberNamed,
-	nameOrId,
 	silenceInWords,
 	voters,
 	type ClusterState,
@@ -30,14 +28,7 @@ export function withComparison(state: ClusterState, comparison: Comparison): Clu
 
 /** The state after the user has said that this member has the right data. */
 export function withSource(state: ClusterState, wanted: string | undefined): ClusterState {
-	if (wanted === undefined) {
-		return state;
-	}
-	const member = memberNamed(state, wanted);
-	if (!isLive(member)) {
-		throw new ExpectedError(t('{0} does not respond: {1}', nameOrId(member), member.silence ?? ''));
-	}
-	return { ...state, sourceId: member.id };
+	return wanted === undefined ? state : { ...state, sourceId: liveMemberNamed(state, wanted).id };
 }
 
 export function differencesIn({ comparison }: ClusterState): readonly Difference[] {

@@ -4,10 +4,9 @@ import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { hasCorruptAlarm } from '../../etcd/analysis/plan-needs.ts';
 import {
-	isLive,
 	leaderOf,
+	liveMemberNamed,
 	liveMembers,
-	memberNamed,
 	nameOrId,
 	liveVoters,
 	type ClusterState,
@@ -159,11 +158,7 @@ function pruneStep({ id }: ClusterState, folder: string, keep: number): Step {
 /** The named member, or else the latest copy of those that the gate trusts. An alarm counts only if no hashes confirm a copy. */
 export function memberToAsk(state: ClusterState, wanted: string | undefined, leaving?: MemberState): LiveMember {
 	if (wanted !== undefined) {
-		const member = memberNamed(state, wanted);
-		if (!isLive(member)) {
-			throw new ExpectedError(t('{0} does not respond: {1}', nameOrId(member), member.silence ?? ''));
-		}
-		return member;
+		return liveMemberNamed(state, wanted);
 	}
 	const isDecided = findMajority(state) !== undefined;
 	const isSuspect = ({ id }: LiveMember): number => Number(!isDecided && hasCorruptAlarm(state.alarms, id));

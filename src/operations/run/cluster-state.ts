@@ -1,6 +1,7 @@
 import { calls } from '../../etcd/client/calls.ts';
 import { seeCluster, type SeenCluster } from './etcd/cluster-state.ts';
 import { compareMembers, type Comparing } from './etcd/compare-members.ts';
+import { compareValue } from './etcd/compare-value.ts';
 import { findMissingKeys } from './etcd/missing-keys.ts';
 import type { Difference } from '../gate/comparison.ts';
 import { withComparison } from '../gate/source.ts';
@@ -51,9 +52,8 @@ export async function readClusterState(
 			const hashes = comparesData ? 'all' : 'none';
 			const how: Comparing = { hashes, open: (url, limitMs = timeoutMs) => open(url, limitMs), signal, tell };
 			const comparison = await compareMembers(responding, how);
-			// etcdctl in a pod would print all keys at once.
-			const missingKeys = comparesData && !exec ? await findMissingKeys(comparison, how) : [];
-			return withComparison(state, { ...comparison, missingKeys });
+			const listed = comparesData && (await findMissingKeys(comparison, how, exec !== undefined));
+			return withComparison(state, { ...comparison, ...listed });
 		});
 		if (found) {
 			return found;
@@ -84,15 +84,26 @@ function mayElect(state: ClusterState): boolean {
 /** A read does not wait long for a member that hangs. Quorum default. */
 const glanceMs = 1000;
 
-/** What the checks that guard plans find between the given endpoints, without hashes. For commands that only read. */
-export async function findDifferences(connection: Connection, secrets: Secrets): Promise<readonly Difference[]> {
+/**
+ * What the checks that guard plans find between the given endpoints, without hashes, or else whether they have different values
+ * of `key`. For commands that only read.
+ */
+export async function findDifferences(
+	connection: Connection,
+	secrets: Secrets,
+	key?: string,
+): Promise<readonly Difference[]> {
 	if (connection.endpoints.length < 2) {
 		return [];
 	}
 	const { signal } = new AbortController();
 	return withClients(connection, secrets, glanceMs, signal, async (clients, open) => {
 		const endpoints = clients.map(({ endpoint }) => endpoint);
-		return (await compareMembers(endpoints, { hashes: 'none', open: url => open(url, glanceMs), signal })).differences;
+		const [{ differences }, ofValue] = await Promise.all([
+			compareMembers(endpoints, { hashes: 'none', open: url => open(url, glanceMs), signal }),
+			key === undefined ? [] : compareValue(clients, key),
+		]);
+		return differences.length > 0 ? differences : ofValue;
 	});
 }
 

@@ -10,8 +10,8 @@ type FindFiles = () => Promise<readonly WorkspaceFile[]>;
 
 /** An operation; `plan` prompts for missing options. `undefined` if the user cancels. */
 export interface Operation extends QuickPickItem {
-	/** Its plan neither chooses nor deletes a copy of the data, so no member calculates a hash for it. */
-	readonly ignoresData?: boolean;
+	/** Tells the gate in advance which plan comes, so that the members calculate no hash that it does not need. */
+	readonly planKind?: string;
 	plan(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined>;
 }
 
@@ -19,13 +19,13 @@ export interface Operation extends QuickPickItem {
 export function clusterOperations(): Operation[] {
 	return [
 		{ label: t('Save a snapshot'), plan: state => planSnapshot(state) },
-		{ label: t('Defragment all members'), ignoresData: true, plan: state => defragment(state) },
+		{ label: t('Defragment all members'), planKind: 'defragment', plan: state => defragment(state) },
 		{ label: t('Compact'), plan: planCompaction },
 		{ label: t('Free space and disarm the NOSPACE alarm'), plan: resolveNospace },
 		{ label: t('Disarm an alarm'), plan: disarm },
 		{ label: t('Add a member'), plan: addMember },
-		{ label: t('Transfer leadership'), ignoresData: true, plan: state => moveLeader(state) },
-		{ label: t('Cancel downgrade'), ignoresData: true, plan: cancelDowngrade },
+		{ label: t('Transfer leadership'), planKind: 'move-leader', plan: state => moveLeader(state) },
+		{ label: t('Cancel downgrade'), planKind: 'downgrade-cancel', plan: cancelDowngrade },
 	];
 }
 

@@ -17,7 +17,7 @@ export async function operateCluster(app: App, cluster?: unknown): Promise<PlanE
 
 export function defragmentEtcd(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
 	return perform(app, cluster, {
-		ignoresData: true,
+		planKind: 'defragment',
 		plan: async state => (await import('./cluster-operations.ts')).defragment(state),
 	});
 }
@@ -30,7 +30,7 @@ export function saveSnapshot(app: App, cluster?: unknown): Promise<PlanEnd | und
 export async function perform(
 	app: App,
 	cluster: unknown,
-	operation: Pick<Operation, 'plan' | 'ignoresData'> & { readonly label?: string },
+	operation: Pick<Operation, 'plan' | 'planKind'> & { readonly label?: string },
 ): Promise<PlanEnd | undefined> {
 	const target = await choosePlanTarget(app, cluster);
 	const { performOnPage } = await import('./perform-on-page.ts');

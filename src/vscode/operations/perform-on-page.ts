@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
+import { needsHashes } from '../../operations/gate/gate.ts';
 import { findSpareVoter, interruptsVoters } from '../../operations/maintenance/spare-voter.ts';
 import type { Plan } from '../../operations/plan-shape.ts';
 import { readClusterState } from '../../operations/run/cluster-state.ts';
@@ -35,7 +36,7 @@ export async function performOnPage(
 		showChecking();
 		const { timeoutMs } = readRunSettings();
 		const runner = access?.runner;
-		const options = { comparesData: !operation.ignoresData, tell: showChecking };
+		const options = { comparesData: needsHashes(operation.planKind), tell: showChecking };
 		const state =
 			runner && (await readClusterState(runner.connection, runner.secrets, timeoutMs, part.closed, options));
 		const create = (each: ClusterState) => operation.plan(each, () => findOwnFiles(app, key));

@@ -28,7 +28,7 @@ export function disarmAlarm(app: App, cluster?: unknown): End {
 export function transferLeadership(app: App, cluster?: unknown): End {
 	return perform(app, cluster, {
 		label: t('Transfer leadership'),
-		ignoresData: true,
+		planKind: 'move-leader',
 		plan: state => moveLeader(state),
 	});
 }

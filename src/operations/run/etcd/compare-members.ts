@@ -5,12 +5,11 @@ import { currentMembers } from '../../../etcd/analysis/cluster.ts';
 import dataDiffers from '../../../etcd/checks/storage/data-differs.ts';
 import { askAll } from '../../../etcd/client/ask.ts';
 import { calls } from '../../../etcd/client/calls.ts';
-import { hashOf } from '../../../etcd/client/hash.ts';
+import { compacted, hashOf } from '../../../etcd/client/hash.ts';
 import { needsSecondLook } from '../../../etcd/client/probes.ts';
 import type { DataHash, Facts } from '../../../model/facts.ts';
 import { quorumOf } from '../../../model/members.ts';
 import { answersOf } from '../../../model/reply.ts';
-import { ProbeError } from '../../../net/request-failure.ts';
 import { compare, type ComparedFacts } from '../../gate/compare.ts';
 import type { Comparison } from '../../gate/comparison.ts';
 import type { MemberReader } from './member-reader.ts';
@@ -29,8 +28,6 @@ const pauseMs = 500;
 /** A hash reads all data in use; a slow disk reads about 20 MB per second. Quorum defaults. */
 const hashBaseMs = 10_000;
 const hashBytesPerMs = 20_000;
-
-const compacted = 'has been compacted';
 
 /** Reads what the checks that guard plans need from these endpoints, and runs them. Read-only. */
 export async function compareMembers(endpoints: readonly string[], how: Comparing): Promise<Comparison> {
@@ -102,25 +99,11 @@ async function readHashes(facts: Pick<Facts, 'statuses' | 'memberLists'>, how: C
 				how.tell?.(t('Comparing the data of {0} ({1})…', endpoint, formatBytes(largest)));
 			}
 			const client = how.open(endpoint, Math.ceil(hashBaseMs + largest / hashBytesPerMs));
-			return hashAt(client, revision, how.signal).finally(() => client.close());
+			return hashOf(client, revision, how.signal).finally(() => client.close());
 		};
 		// A member applies no writes while it calculates a hash.
 		return isLarge ? inTurn(hash) : hash();
 	});
-}
-
-/** Older versions hash the revision of the last compaction only if they are asked for their latest one. */
-async function hashAt(client: MemberReader, revision: number, signal: AbortSignal): Promise<DataHash> {
-	try {
-		return await hashOf(client, revision, signal);
-	} catch (error) {
-		const isCompacted = error instanceof ProbeError && error.message.includes(compacted);
-		const latest = isCompacted ? await hashOf(client, 0, signal) : undefined;
-		if (latest?.revision !== revision) {
-			throw error;
-		}
-		return { ...latest, hashRevision: revision };
-	}
 }
 
 async function withClients<T>(

@@ -1,10 +1,14 @@
+import { t } from '../../../base/localize.ts';
+import { reply } from '../../../etcd/client/ask.ts';
 import { calls } from '../../../etcd/client/calls.ts';
+import type { Reply } from '../../../model/facts.ts';
+import { answersOf, failedReplies } from '../../../model/reply.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import { bytesOf, mapKeyOf } from '../../../storage/format/live-keys.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
-import type { Comparison, MissingKeys } from '../../gate/comparison.ts';
+import type { Comparison } from '../../gate/comparison.ts';
 import type { Comparing } from './compare-members.ts';
 import type { MemberReader } from './member-reader.ts';
-import { ifServed } from './optional-pages.ts';
 
 /** Quorum defaults. With more keys, `quorum inspect FILE diff OTHER` compares two snapshots. */
 const maxKeys = 200_000;
@@ -14,40 +18,55 @@ const listMs = 60_000;
 /** The revision of the last change of each key, by `mapKeyOf`. */
 type Keys = ReadonlyMap<string, number>;
 
+type Listed = Pick<Comparison, 'missingKeys' | 'whyUnlisted'>;
+
 /** Which keys each side has that another lacks. Reads no values. Leaves out a side whose keys cannot be read. */
-export async function findMissingKeys({ sides, differences }: Comparison, how: Comparing): Promise<MissingKeys[]> {
-	if (differences.length === 0) {
-		return [];
+export async function findMissingKeys(
+	{ sides, differences }: Comparison,
+	how: Comparing,
+	isInPods: boolean,
+): Promise<Listed> {
+	if (differences.length === 0 || sides.length < 2) {
+		return { missingKeys: [] };
+	}
+	if (isInPods) {
+		const reason = t('No keys are listed, because etcdctl in a pod would print all of them at once.');
+		return { missingKeys: [], whyUnlisted: [reason] };
 	}
 	const firsts = sides.flatMap(side => side.slice(0, 1));
 	// Members of one cluster get the same writes meanwhile, so each is read as it was at one moment.
 	const isOneCluster = new Set(firsts.map(({ answer }) => answer.leaderId)).size === 1;
 	const isOneLog = isOneCluster && new Set(firsts.map(({ answer }) => answer.raftAppliedIndex)).size > 1;
 	const common = Math.min(...firsts.map(({ answer }) => answer.revision));
-	const lists: { readonly endpoint: string; readonly keys: Keys }[] = [];
-	for (const { endpoint, answer } of firsts) {
-		const client = how.open(endpoint, listMs);
-		const keys = await ifServed(readKeys(client, isOneLog ? common : answer.revision)).finally(() => client.close());
-		if (keys) {
-			lists.push({ endpoint, keys });
-		}
+	const replies: Reply<Keys>[] = [];
+	for (const first of firsts) {
+		const client = how.open(first.endpoint, listMs);
+		const read = reply(client, () => readKeys(client, isOneLog ? common : first.answer.revision));
+		replies.push(await read.finally(() => client.close()));
 	}
-	return lists.flatMap(has =>
+	const lists = answersOf(replies);
+	const missingKeys = lists.flatMap(has =>
 		lists.flatMap(lacks => {
-			const missing = [...has.keys].filter(([key, revision]) => lacks.keys.get(key) !== revision);
+			const missing = [...has.answer].filter(([key, revision]) => lacks.answer.get(key) !== revision);
 			const names = missing.slice(0, maxNames).map(([key]) => printable(bytesOf(key)));
 			return missing.length === 0 ? [] : [{ has: has.endpoint, lacks: lacks.endpoint, count: missing.length, names }];
 		}),
 	);
+	const whyUnlisted = failedReplies(replies).map(({ endpoint, silence }) =>
+		t('The keys at {0} are not listed: {1}', endpoint, silence.message),
+	);
+	if (missingKeys.length === 0 && whyUnlisted.length === 0) {
+		whyUnlisted.push(t('No keys are listed, because their names and revisions are equal, and a plan reads no values.'));
+	}
+	return { missingKeys, whyUnlisted };
 }
 
-/** Undefined if there are too many. */
-async function readKeys(client: MemberReader, revision: number): Promise<Keys | undefined> {
+async function readKeys(client: MemberReader, revision: number): Promise<Keys> {
 	const keys = new Map<string, number>();
 	for (let from = '\0'; ;) {
 		const { pairs, hasMore, count } = await client.call(calls.keysFrom(revision, bytesOf(from)));
 		if (count > maxKeys) {
-			return undefined;
+			throw new ProbeError('etcd', t('There are more than {0}.', maxKeys), 'too-large');
 		}
 		pairs.forEach(({ key, changedAt }) => keys.set(mapKeyOf(key), changedAt));
 		const last = pairs.map(({ key }) => mapKeyOf(key)).at(-1);
