@@ -268,6 +268,14 @@ describe('Plans with only a kubeconfig @release', function () {
 		await server.create(namespace);
 	});
 
+	it('says why it lists no keys of a member whose data differs', async () => {
+		await etcd.etcdctl(['put', '/orders/1', 'value']);
+		await etcd.corruptMember(2, Buffer.from('/orders/'), Buffer.from('/ordeXX/'));
+		const { code, stderr } = await run(['compact', '--dry-run']);
+		assert.match(stderr, /The data of cp-3 .* differs.*No keys are listed, because etcdctl in a pod/s);
+		assert.equal(code, 2);
+	});
+
 	for (const version of ['3.4', '3.5', '3.7'] as const) {
 		it(`runs each command with etcdctl ${version}`, async () => {
 			await deleteEtcdPods(server, etcd);

@@ -1,185 +1,16 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { memberLockKey } from '../../src/operations/run/etcd/member-lock.ts';
-import { quorum, type Ran } from '../support/command-line.ts';
-import { divergedClusters, makeLeader, moveDataAside, orders, type Diverged } from '../support/diverged-clusters.ts';
-import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
-import { clusterIdOf, planIds, readPlan, until } from '../support/operations.ts';
+import { Administrator, printedCommands } from '../support/administrator.ts';
+import { quorum } from '../support/command-line.ts';
+import { divergedClusters, makeLeader, orders } from '../support/diverged-clusters.ts';
+import { startCluster } from '../support/etcd-cluster.ts';
+import { planIds, until } from '../support/operations.ts';
+import { keysAt, putKeys } from '../support/plain-keys.ts';
 import { freePort } from '../support/ports.ts';
-import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-
-/** An administrator who approves every plan, does each manual step, and reads nothing. */
-class Administrator {
-	readonly folder = makeTempDir('state');
-	readonly cluster: Cluster;
-	readonly #access: string[];
-
-	constructor(cluster: Cluster, clusterId: string) {
-		this.cluster = cluster;
-		this.#access = ['--endpoints', cluster.endpoints.join(), '--unlock', '--yes', '--cluster', clusterId];
-	}
-
-	static async of(cluster: Cluster): Promise<Administrator> {
-		return new Administrator(cluster, await clusterIdOf(cluster));
-	}
-
-	start([command = '', ...rest]: readonly string[]): Promise<Ran> {
-		const verbs = ['compact', 'defrag'].includes(command) ? [] : rest.splice(0, 1);
-		return quorum([command, ...verbs, ...this.#access, '--timeout', '2s', ...rest], { XDG_STATE_HOME: this.folder });
-	}
-
-	async run(words: readonly string[]): Promise<Ran> {
-		const first = await this.start(words);
-		let last = first;
-		while (last.stderr.includes('This is a manual step')) {
-			await this.#doByHand(last.stderr);
-			last = await this.start(['plan', 'resume', planIds(this.folder).at(-1), '--by-hand-done']);
-		}
-		return { ...last, stdout: first.stdout };
-	}
-
-	async #doByHand(printed: string): Promise<void> {
-		const { plan } = readPlan(this.folder, planIds(this.folder).at(-1));
-		const member = this.cluster.members.find(({ name }) => plan.title.endsWith(` ${name}`));
-		await member.kill();
-		if (existsSync(join(member.dataDir, 'member'))) moveDataAside(member);
-		const initial = /--initial-cluster=\S+/.exec(printed)?.[0];
-		if (initial) member.launch([initial, '--initial-cluster-state=existing']);
-	}
-
-	/** Each loss that a plan has named before its approval. */
-	losses(): string {
-		const ids = existsSync(join(this.folder, 'quorum', 'plans')) ? planIds(this.folder) : [];
-		return ids.flatMap(id => readPlan(this.folder, id).plan.losses).join('\n');
-	}
-
-	async close(): Promise<void> {
-		await this.cluster.close();
-		removeTempDir(this.folder);
-	}
-}
-
-function printedCommands({ stderr }: Ran): string[][] {
-	return [...stderr.matchAll(/^ +quorum (.+)$/gm)].map(([, line]) => line.split(' '));
-}
-
-async function keysAt(cluster: Cluster, endpoint: string): Promise<string[]> {
-	const text = await cluster.etcdctl(['get', '/', '--prefix', '--keys-only', '--consistency=s'], { endpoint });
-	return text.split('\n').filter(Boolean);
-}
-
-/** The keys of each member that runs and has not been removed, by its name. */
-async function readCopies({ cluster }: Administrator, removed: string): Promise<Map<string, string[]>> {
-	const members = cluster.members.filter(({ name, running }) => running && name !== removed);
-	return new Map(await Promise.all(members.map(async each => [each.name, await keysAt(cluster, each.clientUrl)])));
-}
-
-async function keysIn(file: string): Promise<string> {
-	return (await quorum(['inspect', file, 'keys'])).stdout;
-}
-
-describe('Plans on a cluster whose members differ', function () {
-	this.timeout(300_000);
-
-	for (const [title, build] of Object.entries(divergedClusters)) {
-		describe(title, () => {
-			let diverged: Diverged;
-			let admin: Administrator | undefined;
-			const prepare = async (): Promise<Administrator> => {
-				if (!admin) {
-					diverged = await build();
-					admin = await Administrator.of(diverged.cluster);
-				}
-				return admin;
-			};
-			const discard = async (): Promise<void> => {
-				await admin?.close();
-				admin = undefined;
-			};
-			after(discard);
-
-			it('keeps the older snapshot, and calls none verified that lacks keys', async () => {
-				const user = await prepare();
-				const folder = join(user.folder, 'backups');
-				const ran = await user.run(['snapshot', 'save', join(folder, 'new.db'), '--keep', '1']);
-				assert.notEqual(ran.code, 0, ran.stderr);
-				assert.doesNotMatch(ran.stdout + ran.stderr, /snapshots deleted|delete older ones/);
-				if (/Verified:/.test(ran.stderr)) {
-					const saved = await keysIn(join(folder, 'new.db'));
-					assert.deepEqual(
-						diverged.acknowledged.filter(key => !saved.includes(key)),
-						[],
-					);
-				}
-				const saved = [];
-				for (const [index, words] of printedCommands(ran).entries()) {
-					const file = join(folder, `side-${index}.db`);
-					const side = await user.run([...words, file]);
-					assert.equal(side.code, 0, side.stderr);
-					assert.match(side.stderr, /its data is in doubt/);
-					saved.push(await keysIn(file));
-				}
-				assert.ok(readdirSync(folder).length > 0, ran.stderr);
-				assert.ok(saved.length === 0 || diverged.acknowledged.every(key => saved.join().includes(key)));
-			});
-
-			it('loses no key that the plan has not named, also with the command of each refusal', async () => {
-				const { cluster } = await prepare();
-				const waiting = [
-					['compact'],
-					['keys', 'delete', '/ord', '--prefix'],
-					['keys', 'put', orders[0], 'other'],
-					['alarm', 'disarm', '--alarm', 'CORRUPT'],
-					['member', 'add', 'm1', 'PEER_URL'],
-					['member', 'update', 'm1', 'PEER_URL'],
-					...['replace', 'remove'].flatMap(verb => cluster.members.map(({ name }) => ['member', verb, name])),
-				];
-				const tried = new Set(waiting.map(words => words.join(' ')));
-				let completed = 0;
-				for (const words of waiting) {
-					const user = await prepare();
-					const before = await readCopies(user, '');
-					const ran = await user.run(words.map(word => word.replace('PEER_URL', user.cluster.member(1).peerUrl)));
-					const story = `quorum ${words.join(' ')}\n${ran.stdout}\n${ran.stderr}`;
-					if (ran.code === 2) {
-						assert.deepEqual(await readCopies(user, ''), before, story);
-						for (const printed of printedCommands(ran).filter(([command]) => command !== 'snapshot')) {
-							const next = printed
-								.slice(0, printed.indexOf('--endpoints'))
-								.join(' ')
-								.replace(/http:\S+/, 'PEER_URL');
-							if (!tried.has(next)) waiting.push(next.split(' '));
-							tried.add(next);
-						}
-						assert.ok(!words.includes('--from'), `A printed command was refused: ${story}`);
-						continue;
-					}
-					assert.equal(ran.code, 0, story);
-					completed++;
-					const [, verb, name] = words;
-					const copies = await readCopies(user, verb === 'remove' ? name : '');
-					const isNamed = (key: string) =>
-						user.losses().includes(key) || /has the data of a former member/.test(user.losses());
-					const wasThere = (key: string) => [...before.values()].flat().includes(key) || verb === 'add';
-					const isKept = (key: string) => [...copies.values()].flat().includes(key);
-					assert.deepEqual(
-						diverged.acknowledged.filter(key => wasThere(key) && !isKept(key) && !isNamed(key)),
-						[],
-						story,
-					);
-					if (verb === 'replace') {
-						const source = words.includes('--from') ? words.at(-1) : diverged.intact;
-						assert.deepEqual(copies.get(name), before.get(source), `The new member has other data: ${story}`);
-					}
-					await discard();
-				}
-				assert.ok(completed > 0 || title.startsWith('an empty first member'), 'No plan led out of this state.');
-			});
-		});
-	}
-});
+import { removeTempDir } from '../support/temp-dir.ts';
 
 describe('The gate before plans', function () {
 	this.timeout(120_000);
@@ -190,7 +21,7 @@ describe('The gate before plans', function () {
 	it('keeps the last good backup when a follower is damaged, and prunes again after its replacement', async () => {
 		const cluster = await startCluster();
 		admin = await Administrator.of(cluster);
-		for (const key of orders) await cluster.etcdctl(['put', key, 'value']);
+		await putKeys(cluster.member(0), orders);
 		const folder = join(admin.folder, 'backups');
 		const save = (name: string, ...more: string[]) =>
 			admin.run(['snapshot', 'save', join(folder, name), '--keep', '1', ...more]);
@@ -199,7 +30,7 @@ describe('The gate before plans', function () {
 		const second = await save('2.db');
 		assert.equal(second.code, 1, second.stderr);
 		assert.match(second.stderr, /no older one was deleted\. The data of m0/);
-		assert.match(await keysIn(join(folder, '2.db')), /\/orders\/19/);
+		assert.match(await admin.keysIn(join(folder, '2.db')), /\/orders\/19/);
 		assert.equal((await save('3.db', '--member', 'm0')).code, 1);
 		assert.deepEqual(readdirSync(folder), ['1.db', '2.db', '3.db']);
 		const listed = await quorum(['snapshot', 'list'], { XDG_STATE_HOME: admin.folder });
@@ -233,7 +64,7 @@ describe('The gate before plans', function () {
 		const quotaBytes = 2 * 1024 * 1024;
 		const cluster = await startCluster({ quotaBytes });
 		admin = await Administrator.of(cluster);
-		for (const key of orders) await cluster.etcdctl(['put', key, 'value']);
+		await putKeys(cluster.member(0), orders);
 		await cluster.corruptMember(0, Buffer.from('/orders/'), Buffer.from('/ordeXX/'));
 		await makeLeader(cluster, cluster.member(1));
 		await assert.rejects(cluster.fill({ bytes: 10 * quotaBytes, keys: 1, member: 1 }));
@@ -242,11 +73,8 @@ describe('The gate before plans', function () {
 		const resolved = await admin.run(['alarm', 'resolve', '--output', file]);
 		assert.equal(resolved.code, 0, resolved.stderr);
 		assert.match(resolved.stdout, /The plan keeps the data of m1 and m2/);
-		assert.match(await keysIn(file), /\/orders\/19/);
-		assert.deepEqual(
-			await keysAt(cluster, cluster.member(1).clientUrl).then(keys => orders.filter(key => !keys.includes(key))),
-			[],
-		);
+		assert.match(await admin.keysIn(file), /\/orders\/19/);
+		assert.deepEqual(await keysAt(cluster.member(1)).then(keys => orders.filter(key => !keys.includes(key))), []);
 		await cluster.addLearner();
 		const refused = await admin.run(['member', 'promote', 'm3']);
 		assert.equal(refused.code, 2);
@@ -308,7 +136,7 @@ describe('The gate before plans', function () {
 	it('asks the checks again before a step that cannot be undone', async () => {
 		const cluster = await startCluster();
 		admin = await Administrator.of(cluster);
-		for (const key of orders) await cluster.etcdctl(['put', key, 'value']);
+		await putKeys(cluster.member(0), orders);
 		assert.match((await admin.start(['member', 'replace', 'm2'])).stderr, /This is a manual step/);
 		await cluster.corruptMember(0, Buffer.from('/orders/'), Buffer.from('/ordeXX/'));
 		const resumed = await admin.start(['plan', 'resume', planIds(admin.folder).at(-1), '--by-hand-done']);

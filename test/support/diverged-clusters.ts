@@ -2,6 +2,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster, type Cluster, type ClusterOptions, type Member } from './etcd-cluster.ts';
 import { until } from './operations.ts';
+import { putKeys } from './plain-keys.ts';
 import { freePort } from './ports.ts';
 
 /** A real cluster whose members do not have the same data. */
@@ -16,10 +17,6 @@ export interface Diverged {
 }
 
 export const orders = Array.from({ length: 20 }, (_, index) => `/orders/${String(index).padStart(2, '0')}`);
-
-async function write(cluster: Cluster, member: Member, keys: readonly string[]): Promise<void> {
-	for (const key of keys) await cluster.etcdctl(['put', key, 'value'], { endpoint: member.clientUrl });
-}
 
 async function statusOf(cluster: Cluster, { clientUrl }: Member) {
 	const text = await cluster.etcdctl(['endpoint', 'status'], { endpoint: clientUrl, json: true });
@@ -43,7 +40,7 @@ export async function makeLeader(cluster: Cluster, member: Member): Promise<void
 /** The log is short, as in any older cluster, so a new member gets a copy of the leader's database. */
 async function withOrders(options: ClusterOptions = {}): Promise<Cluster> {
 	const cluster = await startCluster({ flags: ['--snapshot-count=10', '--snapshot-catchup-entries=5'], ...options });
-	await write(cluster, cluster.member(0), orders);
+	await putKeys(cluster.member(0), orders);
 	return cluster;
 }
 
@@ -81,12 +78,12 @@ async function withOldData(): Promise<Diverged> {
 		for (let at = bytes.indexOf(name); at >= 0; at = bytes.indexOf(name, at + 1)) found.push(at + name.length);
 		return found;
 	};
-	await write(cluster, member, ['/early']);
+	await putKeys(member, ['/early']);
 	await member.stop();
 	const old = readFileSync(file);
 	member.launch();
 	await member.ready();
-	await write(cluster, member, orders);
+	await putKeys(member, orders);
 	await member.stop();
 	const latest = readFileSync(file);
 	const index = Math.max(
@@ -124,7 +121,7 @@ export const divergedClusters: Readonly<Record<string, () => Promise<Diverged>>>
 		const cluster = await startCluster({ size: 1 });
 		await cluster.addMember({});
 		await cluster.addMember({});
-		await write(cluster, cluster.member(1), orders);
+		await putKeys(cluster.member(1), orders);
 		await cluster.member(2).stop();
 		await cluster.member(0).stop();
 		moveDataAside(cluster.member(0));
@@ -135,7 +132,7 @@ export const divergedClusters: Readonly<Record<string, () => Promise<Diverged>>>
 		const cluster = await startCluster();
 		await cluster.member(0).stop();
 		await cluster.member(1).ready();
-		await write(cluster, cluster.member(1), orders);
+		await putKeys(cluster.member(1), orders);
 		await Promise.all([cluster.member(1).kill(), cluster.member(2).kill()]);
 		cluster.member(0).launch(['--force-new-cluster']);
 		await cluster.member(0).ready();
@@ -146,8 +143,8 @@ export const divergedClusters: Readonly<Record<string, () => Promise<Diverged>>>
 		await cluster.member(0).stop();
 		await startAlone(cluster.member(0), ['--force-new-cluster']);
 		await cluster.member(1).ready();
-		await write(cluster, cluster.member(1), orders);
-		await write(cluster, cluster.member(0), ['/split/a', '/split/b']);
+		await putKeys(cluster.member(1), orders);
+		await putKeys(cluster.member(0), ['/split/a', '/split/b']);
 		return { cluster, acknowledged: [...orders, '/split/a', '/split/b'], odd: 'm0', intact: 'm1' };
 	},
 };
