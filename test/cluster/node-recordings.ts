@@ -44,15 +44,18 @@ export function shrink(recording: string): string {
 	return JSON.stringify(parsed);
 }
 
-/** Without a fault, the replay must have no cause. */
-export async function assertNodeReplay(fault: NodeFault | undefined, recording: string | undefined): Promise<void> {
+async function assertNodeReplay(fault: NodeFault | undefined, recording: string | undefined): Promise<void> {
 	assert.ok(recording, 'There is no recording: run this fault in the lab.');
 	const folder = makeTempDir('replay');
 	writeFileSync(join(folder, 'recording.json'), recording);
 	const args = ['diagnose', '--replay', 'recording.json', '--format', 'json'];
 	const { stdout, stderr } = await runInProcess(args, folder);
 	assert.notEqual(stdout, '', stderr);
-	const { summary, causes } = JSON.parse(stdout);
+	assertNodeReport(fault, JSON.parse(stdout));
+}
+
+/** Without a fault, the report must have no cause. */
+export function assertNodeReport(fault: NodeFault | undefined, { summary, causes }): void {
 	if (fault === undefined) {
 		assert.deepEqual(causes, [], summary);
 		return;

@@ -55,7 +55,7 @@ export async function recordScenario(
 	return stdout;
 }
 
-export async function assertReplay(scenario: Scenario, saved: Buffer): Promise<void> {
+async function assertReplay(scenario: Scenario, saved: Buffer): Promise<void> {
 	const folder = makeTempDir('replay');
 	const files = Object.entries<string>(JSON.parse(gunzipSync(saved).toString()));
 	for (const [name, text] of files) {
@@ -68,7 +68,10 @@ export async function assertReplay(scenario: Scenario, saved: Buffer): Promise<v
 		folder,
 	);
 	assert.notEqual(stdout, '', stderr);
-	const { summary, causes } = JSON.parse(stdout);
+	assertScenarioReport(scenario, JSON.parse(stdout));
+}
+
+export function assertScenarioReport(scenario: Scenario, { summary, causes }): void {
 	assert.match(summary, scenarios[scenario].first);
 	assert.equal(causes[0]?.cause, scenarios[scenario].cause);
 }

@@ -15,11 +15,11 @@ export function unpackEvidence({ recording, files }: Evidence, folder: string): 
 	return ['diagnose', '--replay', 'recording.json', ...(files ? ['--manifests', 'saved'] : [])];
 }
 
-export async function replayEvidence(evidence: Evidence, run = runForReport): Promise<Result> {
+export async function replayEvidence(evidence: Evidence): Promise<Result> {
 	if (evidence.refusal !== undefined) return { code: 2, report: {} };
 	const folder = makeTempDir('replay');
 	try {
-		return await run(unpackEvidence(evidence, folder), folder);
+		return await runForReport(unpackEvidence(evidence, folder), folder);
 	} finally {
 		removeTempDir(folder);
 	}

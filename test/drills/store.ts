@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import type { Drill } from './drill.ts';
 
-/** Practice drills that differ in kind. `npm test` replays them. */
+/** Practice drills that differ in kind. `test/corpus` replays them. */
 export const keptFolder = join(import.meta.dirname, 'kept');
 
 const extension = '.json.br';

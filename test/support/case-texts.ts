@@ -42,3 +42,8 @@ export async function explainLines(name: string, lines: readonly string[]) {
 	const causes = report.causes.map(({ cause, because }) => `${cause}: ${because}`);
 	return { code: decideVerdict(judged, { source: 'files' }).exitCode, report, causes };
 }
+
+/** The log of an unrelated program, with an error that no rule knows. */
+export const ledger = [1, 2, 3, 4, 5].map(
+	minute => `E0305 10:0${minute}:01.000000       1 ledger.go:10] failed to balance the ledger: password=hunter2-x9`,
+);

@@ -41,3 +41,13 @@ export function listUnprovedLosses(causes, hasQuorum: boolean): string[] {
 		];
 	});
 }
+
+/** Whether a majority of the voters has just responded with a leader. */
+export function hasQuorum({ statuses = [], memberLists = [], savedObjects }) {
+	const voters = Math.max(
+		...memberLists.map(({ answer }) => answer?.members.filter(each => !each.isLearner).length ?? 0),
+		1,
+	);
+	const led = statuses.filter(({ answer }) => answer && !answer.isLearner && answer.leaderId !== '0');
+	return !savedObjects && led.length * 2 > voters;
+}

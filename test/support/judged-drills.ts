@@ -4,18 +4,14 @@ import { decideVerdict } from '../../src/engine/verdict.ts';
 import { toText } from '../../src/report/text.ts';
 import { unpackEvidence } from '../drills/replay.ts';
 import { keptFolder, readDrill } from '../drills/store.ts';
-import { listRecordings } from './recordings.ts';
+import { readRecording } from './recordings.ts';
 import { runInProcess } from './run-in-process.ts';
 import { makeTempDir, removeTempDir } from './temp-dir.ts';
-
-let recordings: Map<string, string> | undefined;
 
 /** `name` is that of a recording, or of a kept drill and its access, such as `etcd-1-015/ssh`. An `edit` makes the facts a model. */
 export function judgeRecorded(name: string, edit?: (facts) => unknown) {
 	const [drill, access] = name.split('/');
-	const text = /-\d{3}$/.test(drill)
-		? readDrill(keptFolder, drill).evidence[access].recording
-		: (recordings ??= new Map(listRecordings())).get(name);
+	const text = /-\d{3}$/.test(drill) ? readDrill(keptFolder, drill).evidence[access].recording : readRecording(name);
 	const recording = JSON.parse(text ?? '');
 	edit?.(recording.facts);
 	const { report } = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });

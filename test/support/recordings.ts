@@ -1,10 +1,11 @@
+import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
+import { once } from '../../src/base/memoize.ts';
 
 const test = join(import.meta.dirname, '..');
 const folder = join(test, 'recordings', 'lab');
-const grades = join(test, 'fixtures', 'etcd-grades', 'recordings.json.br');
 
 function readText(path: string): string {
 	const bytes = readFileSync(path);
@@ -21,37 +22,60 @@ export function readScenario(name: string): Record<string, string> {
 	return unpack(join(folder, `${name}.json.gz`));
 }
 
-/** The text of every recording of a lab, by a name such as `nodes/disk-full`. */
-export function readAllRecordings(): Map<string, string> {
-	const archives = [...readdirSync(folder).map(file => [file, join(folder, file)]), ['etcd', grades]];
-	const entries = archives.flatMap(([file = '', path = '']) => {
-		const [name = ''] = file.split('.');
-		const content = unpack(path);
-		const whole = content.facts ? content : content['recording.json'];
-		return whole
-			? [[name, whole]]
-			: Object.entries(content).map(([key, value]) => [`${name}/${key}`, Object(value)['recording.json'] ?? value]);
-	});
-	return new Map(entries.map(([name, value]) => [name, typeof value === 'string' ? value : JSON.stringify(value)]));
+type Recordings = [name: string, text: string][];
+
+/** A file has one recording, or several by their names. Each can be in a folder with other files. */
+function readPacked(group: string, path: string): Recordings {
+	const content = unpack(path);
+	const whole = content.facts ? content : content['recording.json'];
+	const entries = whole
+		? [[group, whole]]
+		: Object.entries(content).map(([key, value]) => [`${group}/${key}`, Object(value)['recording.json'] ?? value]);
+	return entries.map(([name, value]) => [name, typeof value === 'string' ? value : JSON.stringify(value)]);
 }
 
-/** The same with all other recordings of the tests. */
-export function listRecordings(): [string, string][] {
-	const single = (dir: string, start: string) =>
-		globSync(`${dir}/*.json{,.gz}`, { cwd: test }).map(path => [
-			start + basename(path).replace(/\.json(\.gz)?$/, ''),
-			readText(join(test, path)),
-		]);
-	const archived = (path: string, start: string) =>
-		Object.entries(unpack(join(test, path))).map(([name, each]) => [start + name, JSON.stringify(each)]);
-	return [
-		...readAllRecordings(),
-		...single('recordings', ''),
-		...single('recordings/k3s', 'k3s/'),
-		...archived('fixtures/etcd-links/recordings.json.br', 'links/'),
-		...single('recordings/causes/servers', 'servers/'),
-		...single('recordings/causes/modelled', 'modelled/'),
-	];
+const nameOf = (path: string) => basename(path).replace(/\.json(\.gz|\.br)?$/, '');
+const listFiles = (dir: string) =>
+	globSync('*.json{,.gz}', { cwd: join(test, dir) }).map(file => join(test, dir, file));
+
+function packed(group: string, path: string): [string, () => Recordings] {
+	return [group, once(() => readPacked(group, path))];
+}
+
+function inFolder(group: string, dir: string): [string, () => Recordings] {
+	return [group, once(() => listFiles(dir).map(path => [`${group}/${nameOf(path)}`, readText(path)]))];
+}
+
+const ofLabs = [
+	...readdirSync(folder).map(file => packed(nameOf(file), join(folder, file))),
+	packed('etcd', join(test, 'fixtures', 'etcd-grades', 'recordings.json.br')),
+];
+
+/** The name of a recording begins with its group, so that only the file of that group is unpacked. */
+const groups = new Map([
+	...ofLabs,
+	...listFiles('recordings').map(path => packed(nameOf(path), path)),
+	packed('links', join(test, 'fixtures', 'etcd-links', 'recordings.json.br')),
+	inFolder('k3s', 'recordings/k3s'),
+	inFolder('servers', 'recordings/causes/servers'),
+	inFolder('modelled', 'recordings/causes/modelled'),
+]);
+
+export const recordingGroups = [...groups.keys()];
+
+export function readGroup(group: string): Recordings {
+	return groups.get(group)?.() ?? assert.fail(`No recording begins with ${group}.`);
+}
+
+/** The text of a recording, by a name such as `nodes/disk-full`. */
+export function readRecording(name: string): string {
+	const [group = ''] = name.split('/');
+	return new Map(readGroup(group)).get(name) ?? assert.fail(`There is no recording ${name}.`);
+}
+
+/** The text of every recording of a lab. */
+export function readLabRecordings(): Map<string, string> {
+	return new Map(ofLabs.flatMap(([, read]) => read()));
 }
 
 /** The text of each recording in a Brotli archive of the kubeadm lab. */

@@ -17,7 +17,7 @@ export interface Result {
 }
 
 /** `inspect` prints one object per line, and one of them contains the report. */
-export function reportIn({ stdout }: Printed): Partial<JsonReport> | undefined {
+export function reportIn({ stdout }: Pick<Printed, 'stdout'>): Partial<JsonReport> | undefined {
 	const lines = stdout.startsWith('{\n') ? [stdout] : stdout.split('\n').filter(line => line.startsWith('{'));
 	return lines
 		.map(line => JSON.parse(line))
@@ -39,17 +39,15 @@ export async function runForReport(args: readonly string[], folder: string): Pro
 
 const screenLines = 24;
 
-/** `runForReport`, and for one fault with a reason also the length of the default text. */
-export async function runForRow(args: readonly string[], folder: string, known?: Result): Promise<Result> {
-	const result = known ?? (await runForReport(args, folder));
-	const [cause, other] = result.report.causes ?? [];
-	if (!cause) return result;
-	if (other) return { ...result, screen: 'several causes' };
-	if (cause.certainty === 'open') return { ...result, screen: 'has all leads' };
-	const plain = args.filter(
-		(word, index) => !['--details', '--format'].includes(word) && args[index - 1] !== '--format',
-	);
-	return { ...result, screen: judgeLength((await runInProcess(plain, folder)).stdout) };
+/** Whether the default text fits a screen. Only one fault with a reason must, so `print` is called only for that. */
+export async function judgeScreen(
+	{ causes = [] }: Result['report'],
+	print: () => string | Promise<string>,
+): Promise<string> {
+	const [cause, other] = causes;
+	if (!cause) return '-';
+	if (other) return 'several causes';
+	return cause.certainty === 'open' ? 'has all leads' : judgeLength(await print());
 }
 
 /** No step and no error is left out to save space. */

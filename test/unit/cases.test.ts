@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { severities, type Severity } from '../../src/model/finding.ts';
-import { listUnprovedLosses } from '../support/data-loss.ts';
-import { readRows, reportIn, runForRow, withJson, writeRow } from '../support/report-table.ts';
+import { listViolations } from '../corpus/invariant.ts';
+import { provedLosses } from '../corpus/invariants/proved-losses.ts';
+import { settingsFirst } from '../corpus/invariants/settings-first.ts';
+import { tableRow } from '../corpus/invariants/table-row.ts';
+import { caseNames, casesFolder, judgeCase, readCaseFile } from '../support/judge-case.ts';
+import { reportIn, withJson } from '../support/report-table.ts';
 import { runInProcess, type Printed } from '../support/run-in-process.ts';
 
 /** Format: see `README.md` in the folder of the cases. */
@@ -33,16 +37,16 @@ interface Shown {
 	readonly line: number | undefined;
 }
 
-const root = join(import.meta.dirname, '..', 'cases');
-const notPassing = new Set(JSON.parse(readFileSync(join(root, 'not-passing.json'), 'utf8')) as string[]);
-const names = readdirSync(root).filter(name => existsSync(join(root, name, 'case.json')));
+const notPassing = new Set(JSON.parse(readFileSync(join(casesFolder, 'not-passing.json'), 'utf8')) as string[]);
 
 describe('cases from the field', () => {
-	for (const name of names) {
+	for (const name of caseNames) {
 		const isListed = notPassing.has(name);
 		it(isListed ? `${name} does not pass yet` : name, async () => {
-			const { problems, row } = await problemsOf(name);
-			assert.deepEqual([row], readRows(`case/${name}\t`), 'If this change is right, run: npm run reports');
+			const judged = await judgeCase(name);
+			const violations = await listViolations(judged.name, judged, [tableRow, provedLosses, settingsFirst]);
+			assert.ok(violations.length === 0, violations.join('\n\n'));
+			const problems = await problemsOf(name, judged.printed);
 			if (isListed) {
 				assert.notDeepEqual(problems, [], `${name} passes: remove it from test/cases/not-passing.json`);
 			} else {
@@ -53,24 +57,23 @@ describe('cases from the field', () => {
 
 	it('match the list of cases that do not pass yet', () => {
 		assert.deepEqual(
-			[...notPassing].filter(name => !names.includes(name)),
+			[...notPassing].filter(name => !caseNames.includes(name)),
 			[],
 		);
 	});
 });
 
-async function problemsOf(name: string): Promise<{ problems: string[]; row: string }> {
-	const folder = join(root, name);
+async function problemsOf(name: string, printed: Printed): Promise<string[]> {
 	// Written by hand in the documented format.
-	const { good, ...faulty } = JSON.parse(readFileSync(join(folder, 'case.json'), 'utf8')) as Run & { good?: Run };
-	const printed = await runInProcess(withJson(faulty.run), folder);
-	const ofGood = good ? problemsOfRun(await runInProcess(withJson(good.run), folder), good) : [];
-	const report = reportIn(printed);
-	const result = await runForRow(faulty.run, folder, report && { code: printed.code, report });
-	return {
-		problems: [...problemsOfRun(printed, faulty), ...ofGood.map(problem => `corrected files: ${problem}`)],
-		row: writeRow(`case/${name}`, result),
-	};
+	const { good, ...faulty } = readCaseFile(name) as Run & { good?: Run };
+	const ofGood = good ? await problemsOfGood(name, good) : [];
+	return [...problemsOfRun(printed, faulty), ...ofGood.map(problem => `corrected files: ${problem}`)];
+}
+
+async function problemsOfGood(name: string, good: Run): Promise<string[]> {
+	const printed = await runInProcess(withJson(good.run), join(casesFolder, name));
+	const violations = await listViolations(name, { report: reportIn(printed) ?? {} }, [provedLosses]);
+	return [...problemsOfRun(printed, good), ...violations];
 }
 
 function problemsOfRun(printed: Printed, spec: Run): string[] {
@@ -92,7 +95,6 @@ function problemsOfRun(printed: Printed, spec: Run): string[] {
 		...(exitCode !== undefined && exitCode !== printed.code ? [`exit code ${printed.code}: ${output}`] : []),
 		...(prints !== undefined && !matches(prints, output) ? [`/${prints}/ is not in: ${output}`] : []),
 		...(neverPrints !== undefined && matches(neverPrints, output) ? [`/${neverPrints}/ is in: ${output}`] : []),
-		...listUnprovedLosses(reportIn(printed)?.causes ?? [], false),
 		...missing.map(each => `missing: ${JSON.stringify(each)}`),
 		...tooMuch.map(
 			({ severity, file, line, check, text }) => `too much: ${severity} ${file}:${line} [${check}] ${text}`,

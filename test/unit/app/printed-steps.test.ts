@@ -4,7 +4,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { replay } from '../../../src/app/runs/replay.ts';
-import { once } from '../../../src/base/memoize.ts';
 import { parseFiles } from '../../../src/config/parse/parse.ts';
 import { specsOf } from '../../../src/config/parse/specs.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
@@ -28,8 +27,6 @@ function judged(name: string, change: (facts: Recorded) => void = () => undefine
 	const steps = causes.flatMap(cause => cause.steps.flatMap(step => [step, ...(step.byHand ?? [])]));
 	return { report, causes, steps, action: causes.map(({ action }) => action).join('\n') };
 }
-
-const judgeAll = once(() => Object.keys(recordings).map(name => ({ name, ...judged(name) })));
 
 function etcdPod(facts: Recorded, node: string): Recorded {
 	return facts.pods.objects.find(({ metadata }: Recorded) => metadata.name === `etcd-${node}`);
@@ -137,16 +134,6 @@ spec:
 				assert.match(start(members, 'Start them.', change).text, /^On a and b, .*(--x|3\.6).* Start them\.$/);
 			}
 		});
-
-		it('in all recordings', () => {
-			const changing = judgeAll()
-				.flatMap(({ steps }) => steps)
-				.filter(({ kind, setFlags }) => kind !== 'manual' && setFlags);
-			assert.ok(changing.length > 2);
-			for (const { text, setFlags = [] } of changing) {
-				assert.ok(text.indexOf(setFlags.at(-1) ?? '') < text.search(/\b(?:re)?start /i), text);
-			}
-		});
 	});
 
 	describe('for a node that is no longer a member', () => {
@@ -182,13 +169,6 @@ spec:
 				facts.statuses.forEach(({ answer }: Recorded) => answer && (answer.leaderId = '0'));
 			});
 			assert.doesNotMatch(action, /kubeadm reset/);
-		});
-
-		it('are in no recording of a cluster that still lists its nodes', () => {
-			assert.deepEqual(
-				judgeAll().flatMap(({ name, action }) => (action.includes("kubeadm reset'") ? [name] : [])),
-				[],
-			);
 		});
 	});
 

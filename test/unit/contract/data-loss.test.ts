@@ -1,37 +1,9 @@
 import assert from 'node:assert/strict';
-import { judgeRun } from '../../../src/app/judge-at-once.ts';
-import { defaultSettings } from '../../../src/engine/check.ts';
 import { renderRemedy, stepsOfRemedy } from '../../../src/procedures/remedy.ts';
-import { parseRecording } from '../../../src/report/recording.ts';
-import { listUnprovedLosses, readsAsLoss } from '../../support/data-loss.ts';
+import { readsAsLoss } from '../../support/data-loss.ts';
 import { installations } from '../../support/installations.ts';
-import { listRecordings } from '../../support/recordings.ts';
 import { allRemedies } from '../../support/remedies.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
-
-function judge({ facts, gaps, takenAt }) {
-	return judgeRun({ facts, gaps }, { name: '' }, { settings: defaultSettings, only: [] }, takenAt).report;
-}
-
-function hasQuorum({ statuses = [], memberLists = [], savedObjects }) {
-	const voters = Math.max(
-		...memberLists.map(({ answer }) => answer?.members.filter(each => !each.isLearner).length ?? 0),
-		1,
-	);
-	const led = statuses.filter(({ answer }) => answer && !answer.isLearner && answer.leaderId !== '0');
-	return !savedObjects && led.length * 2 > voters;
-}
-
-const refused = { stage: 'tcp', message: 'connect ECONNREFUSED' };
-
-/** A model: no member responds any more, and all else stays as it was recorded. */
-function silence(facts) {
-	const replies = ['statuses', 'memberLists', 'linearizableReads', 'serializableReads', 'metrics', 'hashes', 'alarms'];
-	const silent = replies
-		.filter(name => facts[name])
-		.map(name => [name, facts[name].map(({ answer: _answer, ...from }) => ({ ...from, silence: refused }))]);
-	return { ...facts, ...Object.fromEntries(silent) };
-}
 
 describe('A step that discards data', function () {
 	this.timeout(300_000);
@@ -69,24 +41,6 @@ describe('A step that discards data', function () {
 		}
 		assert.deepEqual([...wrong], []);
 		assert.ok(losses > 200, `${losses}`);
-	});
-
-	it('needs a quorum or a check in every recording, and is gone when no member responds', () => {
-		const wrong = [];
-		let withLoss = 0;
-		for (const [name, text] of listRecordings()) {
-			const recording = parseRecording(text);
-			const { causes } = judge(recording);
-			wrong.push(...listUnprovedLosses(causes, hasQuorum(recording.facts)).map(each => `${name}: ${each}`));
-			if (causes.some(({ steps }) => steps.some(step => step.discardsData)) && hasQuorum(recording.facts)) {
-				withLoss++;
-				const steps = judge({ ...recording, facts: silence(recording.facts) }).causes.flatMap(each => each.steps);
-				const left = steps.filter(step => step.discardsData || readsAsLoss(step.text));
-				wrong.push(...left.map(step => `${name} without members: ${step.text}`));
-			}
-		}
-		assert.deepEqual(wrong, []);
-		assert.ok(withLoss >= 5, `${withLoss}`);
 	});
 
 	it('comes after a first step that says what it must show, if only a log was pasted', async () => {

@@ -30,38 +30,6 @@ describe('One fault of a drill', function () {
 		assert.deepEqual(list('node'), list('ssh'));
 	});
 
-	it('has the same ID for every access that shows its reason', async () => {
-		const differing = [];
-		let compared = 0;
-		for (const name of names) {
-			const faults = new Map();
-			for (const access of ['ssh', 'node', 'endpoints', 'kubeconfig', 'saved'].filter(each =>
-				findRightCause(name, each),
-			)) {
-				const { fault } = await findFirstCause(name, access);
-				// This one only quotes an error.
-				if (fault !== 'component-fails') faults.set(access, fault);
-			}
-			if (faults.size > 1) compared++;
-			if (new Set(faults.values()).size > 1) differing.push(`${name} ${[...faults].join(' ')}`);
-		}
-		assert.deepEqual(differing, []);
-		assert.ok(compared >= 40, `Only ${compared} were compared.`);
-	});
-
-	it('has the same title in a saved log, the log of a pod and the log on its host', async () => {
-		const ofLogs = ['log/member-exits', 'host/component-fails', 'kubernetes/component-exits'];
-		let compared = 0;
-		for (const name of names.filter(each => findRightCause(each, 'ssh') === 'host/component-fails')) {
-			const onHost = await findFirstCause(name, 'ssh');
-			for (const access of ['saved', 'kubeconfig'].filter(each => ofLogs.includes(findRightCause(name, each)))) {
-				assert.equal((await findFirstCause(name, access)).title, onHost.title, `${name} ${access}`);
-				compared++;
-			}
-		}
-		assert.ok(compared >= 3, `Only ${compared} were compared.`);
-	});
-
 	it('gets no advice to give a host the address of another one', async () => {
 		const { cause, because, action } = await findFirstCause('etcd-1-017', 'ssh');
 		assert.equal(cause, 'host/address-missing');

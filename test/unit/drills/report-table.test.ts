@@ -1,19 +1,27 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, statSync } from 'node:fs';
+import { expectations } from '../../corpus/invariants/lab-faults.ts';
+import { parts } from '../../corpus/parts.ts';
 import { keptFolder } from '../../drills/store.ts';
-import { writeDrillRows, writeRecordingRows } from '../../support/report-inputs.ts';
 import { readRows } from '../../support/report-table.ts';
 
-// `cases.test.ts` compares the rows of the cases.
-describe('The table of reports, which `npm run reports` writes,', function () {
-	this.timeout(600_000);
-
-	it('has the present report of each recording', async () => {
-		assert.deepEqual(await writeRecordingRows(), readRows('recording/'));
+// `cases.test.ts` and `test/corpus` compare its rows with the product.
+describe('The table of reports, which `npm run reports` writes,', () => {
+	it('is sorted, and each of its parts has a test file', () => {
+		assert.deepEqual(readRows(), readRows().sort());
+		assert.deepEqual(
+			parts.filter(part => !existsSync(`test/corpus/${part}.test.ts`)),
+			[],
+		);
 	});
 
-	it('has the present report and score of each kept drill', async () => {
-		assert.deepEqual(await writeDrillRows(), readRows('drill/'));
+	it('has a recording of each fault of the kubeadm lab', () => {
+		const names = readRows().map(row => row.split('\t')[0]);
+		assert.deepEqual(
+			expectations.map(([name]) => name).filter(name => !names.includes(name)),
+			[],
+			'Run these faults in the lab, then: npm run reports',
+		);
 	});
 
 	it('has each cause in a row', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { keptFolder, listDrills, readDrill } from '../../drills/store.ts';
+import { keptFolder, readDrill } from '../../drills/store.ts';
 import { inspectTexts } from '../../support/case-texts.ts';
 
 function readFiles(name: string, edit = (text: string, _file: string) => text) {
@@ -62,15 +62,6 @@ describe('The saved logs of several members', function () {
 			assert.doesNotMatch(causes.join(), /stopped from outside/, name);
 		}
 	});
-
-	for (const name of listDrills(keptFolder).filter(each => each.startsWith('etcd'))) {
-		it(`give the same causes in the opposite order of the files: ${name}`, async () => {
-			const files = readFiles(name);
-			const first = await inspect(files);
-			const second = await inspect(files.toReversed());
-			assert.deepEqual([second.code, listIds(second)], [first.code, listIds(first)]);
-		});
-	}
 });
 
 describe('The saved logs of several programs', () => {

@@ -1,14 +1,11 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { record } from '../../../src/app/runs/record.ts';
-import { replay } from '../../../src/app/runs/replay.ts';
 import { lint } from '../../../src/config/lint/lint.ts';
 import { parseFile } from '../../../src/config/parse/index.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/report.ts';
 import { maskFile } from '../../../src/host/mask/mask-state.ts';
-import { readNodeRecordings } from '../../cluster/node-recordings.ts';
 import { someSlips } from '../../support/yaml-slips.ts';
 
 const uses = {
@@ -75,19 +72,6 @@ describe('Masked files of a host', function () {
 		for (const file of broken) {
 			const text = maskFile(file);
 			assert.deepEqual(syntaxErrors(file.path, text), syntaxErrors(file.path, file.text), text);
-		}
-	});
-
-	it('give the same causes and lines in each recording of the lab', () => {
-		const options = { settings: defaultSettings, only: [] };
-		const outline = ({ report }) => ({
-			causes: report.causes.map(({ cause, because, location }) => [cause, because, location?.file, location?.line]),
-			findings: findingsOf(report).map(({ check, location }) => [check, location?.file, location?.line]),
-		});
-		for (const [name, text] of Object.entries(readNodeRecordings())) {
-			const run = replay(text, options);
-			const again = replay(record(run, { quorum: '1', skipVerify: false, anonymize: false }), options);
-			assert.deepEqual(outline(again), outline(run), name);
 		}
 	});
 });

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
-import { readArchive, readAllRecordings } from '../../support/recordings.ts';
+import { readArchive, readRecording } from '../../support/recordings.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
 import { writeShopBundle } from '../../support/shop-bundle.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
@@ -36,7 +36,7 @@ describe('The evidence for an assistant', () => {
 			JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, undefined, 2),
 		);
 		writeFileSync(recording, readArchive('kubeconfig')['nospace-api']);
-		writeFileSync(ofHosts, readAllRecordings().get('nodes/disk-full'));
+		writeFileSync(ofHosts, readRecording('nodes/disk-full'));
 		const cli = join(import.meta.dirname, '../../../src/cli.ts');
 		const start = (...flags) =>
 			new StdioClientTransport({ command: process.execPath, args: [cli, 'mcp', ...flags], env: { HOME: dir } });

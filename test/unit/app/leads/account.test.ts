@@ -7,7 +7,6 @@ import { reportShape } from '../../../../src/engine/report-shape.ts';
 import { toJson } from '../../../../src/report/json.ts';
 import { toMarkdown } from '../../../../src/report/markdown.ts';
 import { toHtml } from '../../../../src/report/page/page.ts';
-import { keptFolder, listDrills, readDrill } from '../../../drills/store.ts';
 import { findComponent, judgeRecorded } from '../../../support/judged-drills.ts';
 
 /** One line every 5 s, from `from` to `to` seconds before `now`. */
@@ -86,15 +85,6 @@ describe('An error that goes on in a running component', function () {
 
 	it('shows the writes that a healthy etcd denies', () => {
 		assert.match(judgeRecorded('etcd-3-000/node').text, /^\? etcd on .*permission denied/m);
-	});
-
-	it('is in no drill without a fault', () => {
-		const calm = listDrills(keptFolder).filter(name => readDrill(keptFolder, name).faults.length === 0);
-		assert.ok(calm.length > 5);
-		assert.deepEqual(
-			calm.filter(name => judgeRecorded(`${name}/ssh`).report.anomalies),
-			[],
-		);
 	});
 
 	it('is the same cause with a kubeconfig as with hosts, if a role is missing', () => {

@@ -1,15 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
-import { assertReplay, recordingOf, scenarios, type Scenario } from '../../../cluster/scenarios.ts';
 import { replayEvidence } from '../../../drills/replay.ts';
 import { readScenario } from '../../../support/recordings.ts';
 
 describe('A recording of the kubeadm lab', () => {
-	for (const scenario of Object.keys(scenarios) as Scenario[]) {
-		it(`names the cause of ${scenario}`, () => assertReplay(scenario, readFileSync(recordingOf(scenario))));
-	}
-
 	it('has only the error in a manifest, also after the kubelet has lost that API server', async () => {
 		const packed = readFileSync('test/fixtures/stale-lease/apiserver-flag.json.br');
 		const recording = brotliDecompressSync(packed).toString();

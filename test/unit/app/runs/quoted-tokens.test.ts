@@ -6,7 +6,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { eventOf } from '../../../../src/kubernetes/events/events.ts';
 import { logTailsOf } from '../../../../src/saved/node/log-tails.ts';
 import { leaks } from '../../../support/fake-tokens.ts';
-import { readAllRecordings } from '../../../support/recordings.ts';
+import { readRecording } from '../../../support/recordings.ts';
 import { runInProcess } from '../../../support/run-in-process.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
@@ -33,7 +33,7 @@ describe('Tokens in quoted errors and events', function () {
 	}
 
 	it('reach no report, recording or assistant', async () => {
-		const recording = JSON.parse(readAllRecordings().get('workloads/metrics') ?? '');
+		const recording = JSON.parse(readRecording('workloads/metrics'));
 		const messages = leaks.map(({ message }) => message);
 		recording.facts.podLogs[0].lines = [...messages, messages.slice(0, 4).join(', ')];
 		recording.facts.kubeEvents = { ...recording.facts.pods, objects: events };

@@ -22,7 +22,7 @@ import {
 	statusOf,
 } from '../../../support/facts.ts';
 import { labelled, restarted } from '../../../support/metrics-page.ts';
-import { readAllRecordings } from '../../../support/recordings.ts';
+import { readRecording } from '../../../support/recordings.ts';
 
 const members = ids.map((memberId, index) => ({ memberId, memberName: `m${index}`, endpoint: endpoints[index] }));
 const [m0, m1] = members;
@@ -114,11 +114,7 @@ describe('Entries of the member list from before a restore', () => {
 
 // These are models: each test changes a recording of real members.
 describe('Slow members', () => {
-	let recordings;
-	before(() => {
-		recordings = readAllRecordings();
-	});
-	const read = name => structuredClone(parseRecording(recordings.get(`etcd/${name}`)).facts);
+	const read = name => structuredClone(parseRecording(readRecording(`etcd/${name}`)).facts);
 
 	it('are short of CPU, and not far apart, if they are late with requests that need no peer', () => {
 		const facts = read('follower-network-250ms');

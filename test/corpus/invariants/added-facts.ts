@@ -1,17 +1,16 @@
 // These are models: each run adds made-up facts to a recording of real programs.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
-import { judgeRun } from '../../../src/app/judge-at-once.ts';
 import { ownFilesIn } from '../../../src/app/own-files.ts';
+import { once } from '../../../src/base/memoize.ts';
 import { parseFiles, specsOf } from '../../../src/config/parse/index.ts';
-import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';
-import { parseRecording } from '../../../src/report/recording.ts';
-import { fuzzRuns } from '../../support/fuzz-runs.ts';
+import { Random } from '../../drills/random.ts';
 import { kubeEventOf, namespacedOf, nodeOf, podOf } from '../../support/kubernetes-objects.ts';
-import { readAllRecordings, readScenario } from '../../support/recordings.ts';
+import { readRecording, readScenario } from '../../support/recordings.ts';
+import type { Invariant } from '../invariant.ts';
+import { findPlainRun, judgeAgain } from '../judge-again.ts';
 
-let recordings;
+const readHealthyHosts = once(() => JSON.parse(readRecording('nodes/healthy')).facts.hosts);
 
 /** A list that was not collected stays missing. */
 function withObjects(facts, name, ...objects) {
@@ -28,7 +27,7 @@ function withWorker(facts) {
 }
 
 function withHealthyHost(facts) {
-	const [{ state }] = JSON.parse(recordings.get('nodes/healthy')).facts.hosts;
+	const [{ state }] = readHealthyHosts();
 	const components = state.components.filter(({ supervisor }) => supervisor === 'service');
 	const files = state.files.filter(({ use }) => use !== 'manifest');
 	const { etcdData: _data, ...rest } = state;
@@ -59,36 +58,43 @@ const fileAdditions = {
 			text: 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nnodeRegistraton: {}\n',
 		},
 	],
-	'sound manifests of schedulers': () =>
+	'sound manifests of schedulers': once(() =>
 		Object.entries(readScenario('kubelet-stopped'))
 			.filter(([path]) => path.endsWith('kube-scheduler.yaml'))
 			.map(([path, text]) => ({ path, text })),
+	),
 };
 
-function firstCause(name, additions) {
-	const { facts: recorded, gaps, takenAt } = parseRecording(recordings.get(name));
+/** `kubernetes/reason-not-saved` gives way to any error in a file, also to one that explains nothing. */
+const notPassing = { 'recording/modelled/kubernetes-reason-not-saved': 'a kubeadm file with a mistake' };
+
+function judgeWith(run, additions) {
 	const set = parseFiles(additions.flatMap(each => fileAdditions[each]?.() ?? []));
-	const added = additions.reduce((facts, each) => factAdditions[each]?.(facts) ?? facts, recorded);
+	const added = additions.reduce((facts, each) => factAdditions[each]?.(facts) ?? facts, run.collected.facts);
 	const facts = set.files.length > 0 ? { ...added, manifests: [...(added.manifests ?? []), ...specsOf(set)] } : added;
-	const options = { settings: defaultSettings, only: [], ownFiles: ownFilesIn(set, () => () => true) };
-	const [first] = explain(judgeRun({ facts, gaps }, { name: '' }, options, takenAt).report).causes;
+	return judgeAgain(run, facts, { ownFiles: ownFilesIn(set, () => () => true) });
+}
+
+function findFirstCause(report) {
+	const [first] = explain(report).causes;
 	return first && { cause: first.cause, because: first.because };
 }
 
-describe('Unrelated or healthy facts that are added to a recording', () => {
-	it('never change the first cause', function () {
-		this.timeout(300_000);
-		recordings = readAllRecordings();
-		const additions = fc.subarray([...Object.keys(factAdditions), ...Object.keys(fileAdditions)], { minLength: 1 });
-		let withCause = 0;
-		fc.assert(
-			fc.property(fc.constantFrom(...recordings.keys()), additions, (name, added) => {
-				const before = firstCause(name, []);
-				withCause += Number(before !== undefined);
-				assert.deepEqual(firstCause(name, added), before);
-			}),
-			fuzzRuns(1000),
-		);
-		assert.ok(withCause >= 30, `Only ${withCause} recordings had a cause.`);
-	});
-});
+export const addedFacts: Invariant = {
+	title: 'Unrelated or healthy facts never change the first cause',
+	check(judged, count) {
+		const run = findPlainRun(judged);
+		if (!run) return;
+		const random = new Random(judged.name);
+		const names = [...Object.keys(factAdditions), ...Object.keys(fileAdditions)];
+		const all = random.shuffle(names.filter(each => each !== notPassing[judged.name]));
+		const additions = all.slice(0, 1 + Math.floor(random.next() * all.length));
+		const first = findFirstCause(run.report);
+		if (first) count('a cause beside added facts');
+		assert.deepEqual({ additions, first: findFirstCause(judgeWith(run, additions)) }, { additions, first });
+		if (judged.name in notPassing) {
+			const changed = findFirstCause(judgeWith(run, [notPassing[judged.name]]));
+			assert.notDeepEqual(changed, first, 'It passes: remove it from notPassing.');
+		}
+	},
+};

@@ -1,10 +1,10 @@
 // These are models: each recording is of kubeadm or of plain etcd, and is told that it is of another installation.
 import assert from 'node:assert/strict';
-import { judgeRun } from '../../../src/app/judge-at-once.ts';
-import { defaultSettings } from '../../../src/engine/check.ts';
-import { parseRecording } from '../../../src/report/recording.ts';
-import { foreignIn, installations, type InstallationName } from '../../support/installations.ts';
-import { readAllRecordings } from '../../support/recordings.ts';
+import { judgeRun } from '../../src/app/judge-at-once.ts';
+import { defaultSettings } from '../../src/engine/check.ts';
+import { parseRecording } from '../../src/report/recording.ts';
+import { foreignIn, installations, type InstallationName } from '../support/installations.ts';
+import { readLabRecordings } from '../support/recordings.ts';
 
 type Recorded = ReturnType<typeof JSON.parse>;
 
@@ -65,7 +65,7 @@ function checkActions(name: InstallationName): void {
 	const wrong = new Set<string>();
 	const seen = new Set<string>();
 	// Those of Cluster API are about other clusters, which kubeadm does install.
-	for (const [key, text] of [...readAllRecordings()].filter(([each]) => !each.startsWith('cluster-api/'))) {
+	for (const [key, text] of [...readLabRecordings()].filter(([each]) => !each.startsWith('cluster-api/'))) {
 		const { facts, gaps, connection, takenAt } = parseRecording(text);
 		const options = { settings: defaultSettings, only: [] };
 		const { report } = judgeRun({ facts: putIn(name, facts), gaps }, connection, options, takenAt);
@@ -79,9 +79,9 @@ function checkActions(name: InstallationName): void {
 	assert.deepEqual([...wrong], []);
 }
 
-describe('The steps of the causes of all recordings', function () {
+describe('The steps of the causes of all recordings @release', function () {
 	this.timeout(300_000);
 	for (const name of ['unit', 'k3s', 'rke2', 'talos', 'openshift', 'statefulSet'] as const) {
-		it(`name only tools and paths of ${name} @release`, () => checkActions(name));
+		it(`name only tools and paths of ${name}`, () => checkActions(name));
 	}
 });
