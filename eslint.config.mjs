@@ -145,7 +145,7 @@ const translation = 'CallExpression[callee.name="t"]';
 
 /**
  * One guarded way through each boundary. The files in `ignores` are those ways, and the few with a need of their own: databases
- * that are read in place, unpacked copies, journals that are appended to, locks, and the cache of compiled code.
+ * that are read in place, unpacked copies, journals that are appended to, and locks.
  */
 const boundaries = [
 	{
@@ -155,7 +155,6 @@ const boundaries = [
 			'src/base/node/private-folder.ts',
 			'src/storage/node/reader.ts',
 			'src/operations/run/{journals,plan-lock}.ts',
-			'src/cli/kept-code.ts',
 			'src/config/parse/limits.ts',
 		],
 		rules: {

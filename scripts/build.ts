@@ -27,7 +27,7 @@ if (isProduction) {
 	await writeFile('dist/THIRD_PARTY_NOTICES.txt', await noticeOf(metafiles));
 }
 
-/** Cached code cannot use `import`, so the chunks require each other. */
+/** The chunks require each other. */
 async function toScript(module: string): Promise<string> {
 	const supported = { 'dynamic-import': false };
 	return (await transform(module, { format: 'cjs', minify: true, supported })).code;

@@ -45,20 +45,18 @@ const apart: Plugin = {
 		});
 		build.onLoad({ filter: /.*/, namespace: 'kept' }, ({ path }) => {
 			const names = apartFiles.find(({ file }) => file === path)?.exports ?? '';
-			const contents = isExtension
-				? // Every dynamic import is a chunk in a folder of its own.
-					`import { createRequire } from 'node:module';
-					export const { ${names} } = createRequire(import.meta.url)('../${path}.cjs');`
-				: `import { join } from 'node:path';
-					import { loadKept } from './kept-code.ts';
-					export const { ${names} } = loadKept(join(import.meta.dirname, '${path}.cjs'));`;
+			// In the extension, every dynamic import is a chunk in a folder of its own.
+			const [from, folder] = isExtension ? ['import.meta.url', '..'] : ['import.meta.filename', '.'];
+			const contents = `
+				${path === 'cli-start' ? "import { useCompileCache } from './compile-cache.ts'; useCompileCache();" : ''}
+				const { createRequire } = process.getBuiltinModule('node:module');
+				export const { ${names} } = createRequire(${from})('${folder}/${path}.cjs');`;
 			return { contents, resolveDir: resolve('src/cli') };
 		});
 		build.onResolve({ filter: /\/l10n\/bundle\.l10n\.[a-z-]+\.json$/ }, ({ path }) => ({
 			path: path.split('/').at(-1) ?? '',
 			namespace: 'words',
 		}));
-		// Reads the file, because cached code cannot use `import`.
 		build.onLoad({ filter: /.*/, namespace: 'words' }, ({ path }) => ({
 			contents: `
 				const { readFileSync } = process.getBuiltinModule('node:fs');
@@ -122,11 +120,11 @@ export function bundleOptions(name: keyof typeof entries): BuildOptions & { meta
 	};
 }
 
-/** CommonJS, because Node.js can only cache the compiled code of scripts. */
+/** CommonJS, which loads without the round trips of the loader of ES modules. */
 const forScripts: Omit<BuildOptions, 'metafile'> = {
 	format: 'cjs',
 	outExtension: { '.js': '.cjs' },
-	define: { ...constants, 'import.meta.dirname': '__dirname' },
+	define: { ...constants, 'import.meta.dirname': '__dirname', 'import.meta.filename': '__filename' },
 };
 
 /** esbuild splits only ES modules. The build converts each chunk to a script. */
