@@ -17,7 +17,11 @@ const layers = [
 	},
 	{ name: 'logs', packages: [], node: ['logs/log-{source,of}.ts'] },
 	{ name: 'report', packages: [], node: [] },
-	{ name: 'config', packages: ['yaml', 'jsonc-parser', 'toml-eslint-parser', 'rfc6902'], node: ['config/node'] },
+	{
+		name: 'config',
+		packages: ['yaml', 'jsonc-parser', 'toml-eslint-parser', 'rfc6902', 'picomatch'],
+		node: ['config/node'],
+	},
 	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/inspect'] },
 	{ name: 'host', packages: [], node: ['host/node'] },
 	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'], not: ['storage'] },

@@ -15,7 +15,7 @@ import type { SourceFile } from '../parse/index.ts';
 import { isPacked, whyWithheld } from '../../base/packed-form.ts';
 import { kustomizationNames } from '../parse/kustomizations.ts';
 import { selectByContent } from './by-content.ts';
-import { isExcluded } from './exclusion.ts';
+import { exclusionOf } from './exclusion.ts';
 import { withSurroundings } from './surroundings.ts';
 
 /** Parsing takes about a second per MiB, and a diagnosis must not wait for it. */
@@ -44,7 +44,8 @@ export async function readWorkspace(
 	keeps: Limits['keeps'] = isRelevant,
 ): Promise<WorkspaceFiles> {
 	const found = new Map<string, Found>();
-	for (const path of paths.filter(each => !isExcluded(excluded, each))) {
+	const isExcluded = exclusionOf(excluded);
+	for (const path of paths.filter(each => !isExcluded(each))) {
 		for (const file of await filesOf(path, excluded, signal, maxBytes === maxFileBytes.lint)) {
 			const known = found.get(resolve(file.path));
 			found.set(resolve(file.path), known && file.within !== undefined ? known : file);
@@ -52,7 +53,7 @@ export async function readWorkspace(
 		}
 	}
 	const { files, skipped } = await readAll([...found.values()], { maxBytes, signal, keeps });
-	const kept = files.filter(({ path, isPacked }) => !isPacked || !isExcluded(excluded, path));
+	const kept = files.filter(({ path, isPacked }) => !isPacked || !isExcluded(path));
 	const kustomizations = [...found.values()]
 		.map(({ path }) => path)
 		.filter(path => kustomizationNames.includes(basename(path)));
@@ -80,7 +81,8 @@ async function filesOf(
 	}
 	const files: Found[] = [];
 	const others: string[] = [];
-	const skips = (below: string): boolean => foldersToSkip.has(basename(below)) || isExcluded(excluded, below, path);
+	const isExcluded = exclusionOf(excluded, path);
+	const skips = (below: string): boolean => foldersToSkip.has(basename(below)) || isExcluded(below);
 	for await (const file of walkFolder(path, { signal, skips })) {
 		if (isConsidered(file.path) || compressedYaml.test(file.path)) {
 			refuseTooMany(files.push({ path: file.path, within: path, isLink: file.entry.isSymbolicLink() }), path);

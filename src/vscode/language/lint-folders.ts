@@ -3,9 +3,8 @@ import { Uri, workspace, type WorkspaceFolder } from 'vscode';
 import { targetsOf } from '../../config/analysis/config-check.ts';
 import { holdsConfiguration } from '../../config/analysis/config-signs.ts';
 import { isConsidered } from '../../config/analysis/considered.ts';
-import { expandGlob } from '../../config/editor/expand-glob.ts';
 import { lintFiles, readLintFiles } from '../../config/lint/lint-files.ts';
-import { isExcluded } from '../../config/node/exclusion.ts';
+import { exclusionOf } from '../../config/node/exclusion.ts';
 import type { WorkspaceFiles } from '../../config/node/workspace.ts';
 import { configDocumentsOf } from '../../config/parse/index.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
@@ -36,8 +35,8 @@ export async function readFolders(signal: AbortSignal, read = readLintFiles): Pr
 	const folders = listLocalFolders().map(({ uri }) => uri.fsPath);
 	const excluded = listLocalFolders().flatMap(({ uri }) =>
 		Object.entries(workspace.getConfiguration('files', uri).get<Record<string, unknown>>('exclude') ?? {})
-			.flatMap(([glob, isOn]) => (isOn === true ? expandGlob(glob) : []))
-			.map(pattern => join(uri.fsPath, pattern)),
+			.filter(([, isOn]) => isOn === true)
+			.map(([glob]) => join(uri.fsPath, glob)),
 	);
 	return { folders, excluded, ...(await read(folders, signal, excluded)) };
 }
@@ -51,10 +50,11 @@ export async function lintFolders(
 	const sources = new Map(files.map(file => [file.path, file]));
 	for (const document of workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file')) {
 		const path = document.uri.fsPath;
+		const folder = workspace.getWorkspaceFolder(document.uri)?.uri.fsPath;
 		const isInside =
-			workspace.getWorkspaceFolder(document.uri) &&
+			folder !== undefined &&
 			(isConsidered(path) || holdsConfiguration(document.getText())) &&
-			!isExcluded(excluded, path);
+			!exclusionOf(excluded, folder)(path);
 		if (sources.has(path) || (isInside && isOurs(document))) {
 			sources.set(path, { ...sources.get(path), path, text: document.getText() });
 		}

@@ -88,6 +88,7 @@ describe('lint --exclude', () => {
 			['b (?).yaml', '*.yml'],
 			['deploy/old/b (1).yaml', 'old/b.yml'],
 		],
+		[['{old,older}/[b-c].y*ml'], ['old/b.yml', 'older/c.yaml']],
 		[['repository', 'a.y.ml', '[', ''], []],
 	] as const) {
 		it(`leaves out ${JSON.stringify(patterns)}, however the files are named`, async () => {
