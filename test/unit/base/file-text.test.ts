@@ -52,6 +52,18 @@ describe('The text of a file', () => {
 		assert.equal(textOfFile(Buffer.from('22bfd8d6c6c6bdc3e6bddab5e3955c22', 'hex')), '"控制平面节点昞"');
 	});
 
+	it('can be in GBK with a few Chinese characters among much ASCII', () => {
+		const rest = '\napiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n'.repeat(50);
+		const bytes = Buffer.concat([Buffer.from('2320bfd8d6c6c6bdc3e6', 'hex'), Buffer.from(rest)]);
+		assert.equal(textOfFile(bytes), `# 控制平面${rest}`);
+	});
+
+	it('stays UTF-8 with the zeros that a crash leaves in a log', () => {
+		const lines = 'I1220 10:00:00.200000 811 server.go:147] took 512µs\n'.repeat(50);
+		const log = `${lines}${'\0'.repeat(512)}${lines}`;
+		assert.equal(textOfFile(Buffer.from(log)), log);
+	});
+
 	it('stays UTF-8 with a damaged byte', () => {
 		assert.equal(textOfFile(Buffer.concat([Buffer.from('控制平面 '), Buffer.of(0xff, 0x20)])), '控制平面 \uFFFD ');
 	});
