@@ -9,7 +9,7 @@ const layers = [
 	{ name: 'model', packages: [], node: [] },
 	{ name: 'procedures', packages: [], node: [] },
 	{ name: 'engine', packages: [], node: [] },
-	{ name: 'net', packages: ['socks'], node: ['net'] },
+	{ name: 'net', packages: ['socks', '@peculiar/x509', 'reflect-metadata/lite'], node: ['net'] },
 	{
 		name: 'etcd',
 		packages: ['jsonc-parser', 'etcd3', 'cockatiel', 'protobufjs', '@grpc/grpc-js'],

@@ -18,6 +18,7 @@ export const entries = {
 	'library-etcd3': 'src/etcd/client/etcd3.ts',
 	'library-polyfills': 'src/cli/polyfills.ts',
 	'library-ws': 'src/kubernetes/client/ws.ts',
+	'library-x509': 'src/net/x509.ts',
 	extension: 'src/extension.ts',
 	webview: 'src/webview/main.ts',
 	'webview-cluster': 'src/webview/cluster-screen.ts',
@@ -32,6 +33,7 @@ const apartFiles = [
 	{ source: /\/etcd3\.ts$/, file: 'library-etcd3', exports: 'openEtcd3' },
 	{ source: /\/polyfills\.ts$/, file: 'library-polyfills', exports: '' },
 	{ source: /\/ws\.ts$/, file: 'library-ws', exports: 'Receiver, Sender' },
+	{ source: /\/x509\.ts$/, file: 'library-x509', exports: 'x509' },
 ];
 
 /** Keeps these files and the translations out of the other bundles. */

@@ -23,7 +23,7 @@ const handshakeTimeout = 10_000;
  * exists only in the memory of this process. If `connect` fails, the client is disconnected; the caller reports why.
  */
 export async function openRelay(connect: () => Promise<Duplex>): Promise<Relay> {
-	const { cert, key } = makeSelfSignedCertificate(serverName);
+	const { cert, key } = await makeSelfSignedCertificate(serverName);
 	const server = createServer({
 		cert,
 		key,

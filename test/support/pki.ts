@@ -1,7 +1,7 @@
 import { webcrypto } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import './no-reflect-metadata.ts';
+import 'reflect-metadata/lite';
 import * as x509 from '@peculiar/x509';
 
 export type KeyUsage = 'clientAuth' | 'serverAuth';

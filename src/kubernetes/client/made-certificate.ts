@@ -28,7 +28,7 @@ export function certificateMadeFor({ client }: Pick<OpenCluster, 'client'>, clus
 			const authority = { cert: ca ?? Buffer.alloc(0), key: caKey ?? Buffer.alloc(0) };
 			try {
 				const about = { commonName, now: Date.now(), lifetimeMs: minutes * 60_000 };
-				return { ca: authority.cert, ...makeClientCertificate(authority, about) };
+				return { ca: authority.cert, ...(await makeClientCertificate(authority, about)) };
 			} finally {
 				authority.key.fill(0);
 			}

@@ -73,6 +73,7 @@ const libraries = {
 	'library-etcd3': 'node_modules/etcd3',
 	'library-polyfills': 'node_modules/core-js',
 	'library-ws': 'node_modules/ws',
+	'library-x509': 'node_modules/@peculiar/x509',
 	'webview-cluster': 'node_modules/uplot',
 } as const;
 

@@ -32,7 +32,7 @@ const secret = btoa('a weak passphrase of 32 letters.');
 	}
 
 	it('are equal for one key as a private key, a public key and a certificate', async () => {
-		const [one, other] = ['one', 'other'].map(name => makeSelfSignedCertificate(name));
+		const [one, other] = await Promise.all(['one', 'other'].map(name => makeSelfSignedCertificate(name)));
 		const publicKey = createPublicKey(one.key).export({ type: 'spki', format: 'pem' });
 		const { own, sent } = await read(
 			{

@@ -75,9 +75,9 @@ describe('the components of a host', () => {
 		runScript(localShell('here', new AbortController().signal), stateScript, [stateAnswerScript, '1', ...questions]);
 
 	it('sends no private key and no token of a kubeconfig, and compares keys on the host', async () => {
-		const { cert, key } = makeSelfSignedCertificate('one');
+		const { cert, key } = await makeSelfSignedCertificate('one');
 		const both = write('both.pem', `${cert}\n${key}`);
-		const other = write('other.key', makeSelfSignedCertificate('two').key);
+		const other = write('other.key', (await makeSelfSignedCertificate('two')).key);
 		const user = `    client-certificate-data: ${cert.toString('base64')}\n    client-key-data: ${key.toString('base64')}\n`;
 		const kubeconfig = write('admin.conf', `    server: https://one:6443\n${user}    token: hunter2\n`);
 		const text = `datastore-endpoint: "mysql://a:hunter2@tcp(db:3306)/k"\n- --client-cert-auth=true\n${key}`;

@@ -3,7 +3,7 @@ import { createPrivateKey, webcrypto, X509Certificate } from 'node:crypto';
 import { connect, createServer } from 'node:tls';
 import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
-import '../../support/no-reflect-metadata.ts';
+import 'reflect-metadata/lite';
 import * as x509 from '@peculiar/x509';
 import { makeClientCertificate, type Authority } from '../../../src/net/client-certificate.ts';
 
@@ -50,7 +50,7 @@ describe('A client certificate issued by a CA', () => {
 	for (const [name, algorithm] of Object.entries({ rsa, p256, p384 })) {
 		it(`is signed by it for client authentication with the given lifetime (${name})`, async () => {
 			const authority = await authorityOf(algorithm);
-			const made = new X509Certificate(makeClientCertificate(authority, wanted).cert);
+			const made = new X509Certificate((await makeClientCertificate(authority, wanted)).cert);
 			const issuer = new X509Certificate(authority.cert);
 			assert.ok(made.checkIssued(issuer));
 			assert.ok(made.verify(issuer.publicKey));
@@ -64,15 +64,15 @@ describe('A client certificate issued by a CA', () => {
 	it('contains the authority key ID, which distinguishes CAs with the same name', async () => {
 		const keyIdIn = (made: Buffer) =>
 			new x509.X509Certificate(made.toString()).getExtension(x509.AuthorityKeyIdentifierExtension)?.keyId;
-		assert.equal(keyIdIn(makeClientCertificate(await authorityOf(p256), wanted).cert), '0102030405');
+		assert.equal(keyIdIn((await makeClientCertificate(await authorityOf(p256), wanted)).cert), '0102030405');
 		const bare = await authorityOf(p256, true, false);
 		const hash = await new x509.X509Certificate(bare.cert.toString()).publicKey.getKeyIdentifier();
-		assert.equal(keyIdIn(makeClientCertificate(bare, wanted).cert), Buffer.from(hash).toString('hex'));
+		assert.equal(keyIdIn((await makeClientCertificate(bare, wanted)).cert), Buffer.from(hash).toString('hex'));
 	});
 
 	it('is accepted by a TLS server that trusts only the CA', async () => {
 		const authority = await authorityOf(p256);
-		const { cert, key } = makeClientCertificate(authority, { ...wanted, now: Date.now() });
+		const { cert, key } = await makeClientCertificate(authority, { ...wanted, now: Date.now() });
 		const server = createServer({ ...authority, ca: authority.cert, requestCert: true, rejectUnauthorized: true });
 		await once(server.listen(0, '127.0.0.1'), 'listening');
 		try {
@@ -91,7 +91,7 @@ describe('A client certificate issued by a CA', () => {
 
 	it('is unique and has its own key', async () => {
 		const authority = await authorityOf(p256);
-		const [one, other] = [1, 2].map(() => makeClientCertificate(authority, wanted));
+		const [one, other] = await Promise.all([1, 2].map(() => makeClientCertificate(authority, wanted)));
 		assert.notDeepEqual(one?.key, other?.key);
 		assert.notEqual(
 			...([one, other].map(each => new X509Certificate(each?.cert ?? '').serialNumber) as [string, string]),
@@ -102,13 +102,13 @@ describe('A client certificate issued by a CA', () => {
 	it('requires a CA certificate with its matching key, and errors do not contain the key', async () => {
 		const [one, other] = [await authorityOf(p256), await authorityOf(p256)];
 		const make = (authority: Authority) => () => makeClientCertificate(authority, wanted);
-		assert.throws(make({ cert: one.cert, key: other.key }), /The certificate is not a CA certificate/);
-		assert.throws(make(await authorityOf(p256, false)), /The certificate is not a CA certificate/);
-		assert.throws(make({ ...one, key: Buffer.from('sesame') }), error => {
+		await assert.rejects(make({ cert: one.cert, key: other.key }), /The certificate is not a CA certificate/);
+		await assert.rejects(make(await authorityOf(p256, false)), /The certificate is not a CA certificate/);
+		await assert.rejects(make({ ...one, key: Buffer.from('sesame') }), error => {
 			assert.match(String(error), /Cannot read/);
 			assert.doesNotMatch(String(error), /sesame/);
 			return true;
 		});
-		assert.throws(make({ ...one, cert: Buffer.from('none') }), /Cannot read/);
+		await assert.rejects(make({ ...one, cert: Buffer.from('none') }), /Cannot read/);
 	});
 });

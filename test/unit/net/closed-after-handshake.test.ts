@@ -34,7 +34,9 @@ describe('A connection that is closed after the handshake', () => {
 	});
 
 	it('does not crash the process if the run ends at that moment', async () => {
-		const server = createServer(makeSelfSignedCertificate('localhost'), socket => socket.on('error', () => undefined));
+		const server = createServer(await makeSelfSignedCertificate('localhost'), socket =>
+			socket.on('error', () => undefined),
+		);
 		await once(server.listen(0, '127.0.0.1'), 'listening');
 		const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`);
 		const access = { skipVerify: true };

@@ -34,14 +34,14 @@ describe('The relay', () => {
 		await assert.rejects(once(connectTcp(relay.port, '127.0.0.1'), 'connect'), { code: 'ECONNREFUSED' });
 	});
 
-	const strangers: Readonly<Record<string, () => Socket>> = {
+	const strangers: Readonly<Record<string, () => Socket | Promise<Socket>>> = {
 		'without TLS': () => connectTcp(relay.port, '127.0.0.1'),
 		'without a certificate': () => withTls({}),
-		'with another certificate of the same name': () => withTls(makeSelfSignedCertificate(relay.serverName)),
+		'with another certificate of the same name': async () => withTls(await makeSelfSignedCertificate(relay.serverName)),
 	};
 	for (const [name, open] of Object.entries(strangers)) {
 		it(`refuses a stranger ${name} before it connects to a member`, async () => {
-			const stranger = open().resume();
+			const stranger = (await open()).resume();
 			stranger.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 			await new Promise(resolve => stranger.on('error', resolve).on('close', resolve));
 			assert.deepEqual(remotes, []);
