@@ -40,6 +40,8 @@ const defaultMaxBytes = 64 * 1024 * 1024;
 /** Long enough to enter a passphrase for the program that writes to a pipe, and for a slow network drive. */
 const timeoutMs = 60_000;
 const chunkBytes = 1024 * 1024;
+/** For a pipe, which holds no more, and for the many small files in /proc, which tell no size. */
+const unsizedBytes = 64 * 1024;
 const headBytes = 8192;
 /** Polling interval for a pipe without data. */
 const pauseMs = 20;
@@ -216,7 +218,7 @@ async function* chunksOf(file: FileHandle, stats: Stats, signal: AbortSignal | u
 	// A pipe without a writer looks as if it had ended.
 	for (let isPending = stats.isFIFO(); ;) {
 		signal?.throwIfAborted();
-		const buffer = Buffer.allocUnsafe(stats.size > 0 ? Math.min(stats.size + 1, chunkBytes) : chunkBytes);
+		const buffer = Buffer.allocUnsafe(stats.size > 0 ? Math.min(stats.size + 1, chunkBytes) : unsizedBytes);
 		const count = await readNow(file, buffer);
 		if (count === 0 && !isPending) {
 			return;
