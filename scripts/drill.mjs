@@ -1,4 +1,4 @@
-/** Installs what the drills need, builds, and runs them. Requires only Node 20 or later. `CONTRIBUTING.md` describes them. */
+/** Installs what the drills need, builds, and runs them. Requires only Node 20 or later. `test/README.md` describes them. */
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -1,7 +1,8 @@
-/** Runs the jobs of `suites.mjs`, several at a time, and gives those of `test/retries.json` a second attempt. */
+/** Runs the jobs of `jobs.mjs`, several at a time, and gives those of `test/retries.json` a second attempt. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runWithNode24 } from './setup/node-modules.mjs';
+import { describeTimes } from './test-times.mjs';
 
 /** Adds up the `Counts` of `test/support/counts.ts`. */
 export function sumOf(counts) {
@@ -30,7 +31,9 @@ async function runJob(job, { dir, print }) {
 	const grep = job.grep === undefined ? [] : ['--grep', job.grep];
 	const code = await runWithNode24('node', [...job.args, ...grep], { env, output });
 	const lines = readFileSync(countsFile, 'utf8').split('\n').filter(Boolean);
-	const result = { ...sumOf(lines.map(line => JSON.parse(line))), job, seconds: (performance.now() - since) / 1000 };
+	const counts = lines.map(line => JSON.parse(line));
+	const fileSeconds = Object.assign({}, ...counts.map(each => each.fileSeconds));
+	const result = { ...sumOf(counts), job, fileSeconds, seconds: (performance.now() - since) / 1000 };
 	// An error without a failing test, such as a type error or a crash, counts as one failure. So does an early `exit(0)`.
 	const hasReported = lines.length > 0 || job.suite.hasNoTests;
 	if (result.failures.length === 0 && (code !== 0 || !hasReported)) {
@@ -41,9 +44,13 @@ async function runJob(job, { dir, print }) {
 	return result;
 }
 
-/** Starts jobs in their order, as soon as a lane is free and fewer than `atOnce` of their suite are running. */
+/**
+ * Starts a job as soon as a lane is free and fewer than `atOnce` of its suite are running. The longest start first, so that no lane is
+ * left to finish alone. One without a recorded time can be long.
+ */
 async function runInLanes(jobs, options) {
-	const waiting = [...jobs];
+	const lengthOf = job => job.expected ?? Number.MAX_VALUE;
+	const waiting = jobs.toSorted((a, b) => lengthOf(b) - lengthOf(a));
 	const running = new Map();
 	const results = new Map();
 	const hasRoom = ({ suite }) =>
@@ -105,7 +112,7 @@ export async function runJobs(jobs, options) {
 }
 
 /** The closing lines repeat what matters, because CI may keep only the end of a log. `strict`: a second attempt fails the run. */
-export function summarize(suites, results, strict) {
+export function summarize(suites, results, { strict = false, times = {} } = {}) {
 	const total = sumOf(results);
 	const suiteLines = suites.map(({ name, hasNoTests }) => {
 		const own = results.filter(({ job }) => job.suite.name === name);
@@ -116,11 +123,10 @@ export function summarize(suites, results, strict) {
 		if (isEmpty) total.failures.push(...sum.failures);
 		return describeResult(name, sum);
 	});
-	const slowest = results.toSorted((a, b) => b.seconds - a.seconds).slice(0, 5);
 	const startOf = error => error.slice(0, 1000).split('\n').slice(0, 8).join('\n').replace(/^/gm, '    ');
 	const lines = [
 		...suiteLines,
-		`Slowest: ${slowest.map(({ job, seconds }) => `${job.name} ${seconds.toFixed(0)} s`).join(', ')}`,
+		...describeTimes(results, times),
 		...total.retried.map(({ title, error }) => `Retried: ${title}\n${startOf(error)}`),
 		...total.failures.map(({ title, error }) => `Failed: ${title}\n${startOf(error)}`),
 	];

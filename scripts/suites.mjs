@@ -1,13 +1,15 @@
 /** The suites of tests, and the sizes that they belong to. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { allEtcdVersions, defaultEtcdVersion } from './setup/etcd.mjs';
-import { root } from './setup/paths.mjs';
 
 export const sizes = {
 	quick: {
 		command: 'npm test',
-		content: `types, lint, unit tests, cases, recordings, released data, real etcd ${defaultEtcdVersion}`,
+		content: `types, lint, unit tests, cases and a real etcd ${defaultEtcdVersion}`,
+	},
+	ci: {
+		command: 'npm run test:ci',
+		content: 'format, recordings, drills, released data, the safety of plans, and walks in VS Code (root on Debian)',
 	},
 	integration: {
 		command: 'npm run test:integration',
@@ -15,7 +17,7 @@ export const sizes = {
 	},
 	release: {
 		command: 'npm run test:release',
-		content: 'the slow tests that CI leaves out, Wine, kine and the npm package, and allows no retry (root on Debian)',
+		content: 'the slow tests, Wine, kine and the npm package, and allows no retry (root on Debian)',
 	},
 	lab: {
 		command: 'npm run test:lab',
@@ -23,57 +25,60 @@ export const sizes = {
 	},
 };
 
-function mocha(...args) {
-	const reporter = join('test', 'support', 'reporter.ts');
-	const flags = ['--no-config', '--extension', 'ts', '--forbid-only', '--timeout', '60000', '--reporter', reporter];
-	return [
-		join(root, 'node_modules', 'mocha', 'bin', 'mocha.js'),
-		...flags,
-		...['compile-cache.ts', 'fail-on-bugs.ts'].flatMap(name => ['--require', `./test/support/${name}`]),
-		...args,
-	];
-}
+const bin = path => join('node_modules', ...path.split('/'));
 
 const faultMatrix = 'test/servers/fault-matrix';
 
-/** `npm test` runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
-const quickMatrix = `${faultMatrix}/fault-matrix.test.ts`;
-const etcdFiles = [
-	'live-keys',
-	'live-members',
-	'operations',
-	'read-only',
-	'deleted-secrets',
-	'live-stats',
-	'progress',
-].map(name => `test/servers/${name}.test.ts`);
-export const quickFiles = [quickMatrix, ...etcdFiles];
-const tagged = '@integration|@release';
+const inServers = names => names.map(name => `test/servers/${name}.test.ts`);
+
+const matrixFile = `${faultMatrix}/fault-matrix.test.ts`;
+const quickEtcdFiles = inServers(['read-only']);
+const liveFiles = inServers(['live-keys', 'live-members', 'operations', 'deleted-secrets', 'live-stats', 'progress']);
+const safetyFiles = inServers(['safe-plans', 'safe-recovery']);
+const walkFiles = ['test/e2e/walk.test.ts'];
+
+/** CI runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
+export const sharedFiles = [matrixFile, ...quickEtcdFiles, ...liveFiles];
+export const tagged = '@integration|@release';
 
 const oneEtcd = { etcd: [defaultEtcdVersion] };
 const allEtcd = { etcd: allEtcdVersions };
 const servers = { ...allEtcd, kubernetes: true, sshd: true };
-const window = { ...servers, vscode: true, chromium: true };
+const browser = { vscode: true, chromium: true };
+const window = { ...servers, ...browser };
+
+const staticCheck = (size, ...args) => ({ size, args, hasNoTests: true, readsSources: true });
 
 /**
- * In order of start, long ones first, so that no lane is left to finish alone.
- * - `files`: files or their folders. Each runs in a process of its own; otherwise `args` are those of the one process of Node.js.
+ * Neighbors run beside each other, unless one is `alone`. `atOnce`: how many files of a suite may run together.
+ * - `files`: test files or their folders. Each runs in a process of its own, unless the suite is `spread` over one process for each
+ *   core, or runs `together` in one. `args`: the script that Node.js runs, which gets the command of the files, if any.
+ * - `except`: files of those folders that another suite runs. `containing`: only files with this text.
  * - `only`, `without`: patterns for titles. `needs`: options of `setUp`.
- * - `alone`: nothing runs beside it. `atOnce`: how many of its files may run together.
- * - `hasNoTests`: only its exit code counts.
+ * - `hasNoTests`: only its exit code counts. `readsSources`: it needs no build.
  * - `independent`: a test gets a new cluster after a failure, so it can be retried without the rest of its file.
  */
 export const suites = {
-	unit: { size: 'quick', args: [join('scripts', 'check.ts'), 'unit'], alone: true },
 	build: { args: [join('scripts', 'build-once.ts')], alone: true, hasNoTests: true },
-	static: { size: 'quick', args: [join('scripts', 'check.ts'), 'static'], hasNoTests: true },
-	'etcd-faults': { size: 'quick', files: [quickMatrix], without: tagged, needs: oneEtcd, independent: true },
-	etcd: { size: 'quick', files: etcdFiles, without: tagged, needs: oneEtcd, atOnce: 2 },
-	released: { size: 'quick', args: mocha('test/released/*.test.ts') },
+	types: staticCheck('quick', bin('typescript-native/bin/tsc'), '-p', '.'),
+	'webview-types': staticCheck('quick', bin('typescript-native/bin/tsc'), '-p', join('src', 'webview')),
+	lint: staticCheck('quick', bin('eslint/bin/eslint.js'), '.', '--cache', '--cache-location', bin('.cache/eslint')),
+	unit: { size: 'quick', files: ['test/unit/**'], without: '@ci', spread: true, readsSources: true },
+	etcd: { size: 'quick', files: quickEtcdFiles, without: tagged, needs: oneEtcd },
+	format: staticCheck('ci', bin('prettier/bin/prettier.cjs'), '--check', '.', '--cache', '--log-level', 'warn'),
+	cycles: staticCheck('ci', bin('dependency-cruiser/bin/dependency-cruiser.mjs'), 'src'),
+	generated: staticCheck('ci', join('scripts', 'generate.ts'), '--check'),
+	'slow-unit': { size: 'ci', files: ['test/unit/**'], containing: '@ci', only: '@ci', spread: true, readsSources: true },
+	corpus: { size: 'ci', files: ['test/corpus'], readsSources: true },
+	released: { size: 'ci', files: ['test/released'] },
+	'etcd-faults': { size: 'ci', files: [matrixFile], without: tagged, needs: oneEtcd, independent: true },
+	live: { size: 'ci', files: liveFiles, without: tagged, needs: oneEtcd, atOnce: 2 },
+	safety: { size: 'ci', files: safetyFiles, needs: { ...allEtcd, sshd: true, diskTools: true, namespaces: true } },
+	walks: { size: 'ci', files: walkFiles, needs: { ...oneEtcd, ...browser }, alone: true },
 	busy: {
 		size: 'integration',
 		files: [
-			quickMatrix,
+			matrixFile,
 			...['incidents', 'sign-in-storm'].map(name => `${faultMatrix}/${name}.test.ts`),
 			...['metrics', 'followed-routes', 'host-connections'].map(name => `test/servers/${name}.test.ts`),
 		],
@@ -84,7 +89,7 @@ export const suites = {
 	},
 	// Each step of these two waits for the browser. Beside other suites on two cores, it takes five times as long and misses its time limits.
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window, alone: true },
-	e2e: { size: 'integration', files: ['test/e2e'], needs: { ...window, namespaces: true }, alone: true },
+	e2e: { size: 'integration', files: ['test/e2e'], except: walkFiles, needs: { ...window, namespaces: true }, alone: true },
 	faults: {
 		size: 'integration',
 		files: [faultMatrix],
@@ -96,13 +101,13 @@ export const suites = {
 	install: { size: 'release', files: ['test/package/install.test.ts'], needs: servers },
 	servers: {
 		size: 'integration',
-		files: ['test/servers/recovery.test.ts', 'test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
+		files: ['test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
+		except: safetyFiles,
 		without: '@alone',
-		needs: { ...servers, diskTools: true, namespaces: true, drills: true },
+		needs: { ...servers, builtKubernetes: true, diskTools: true, namespaces: true, drills: true },
 	},
 	windows: { size: 'release', files: ['test/windows'], needs: { wine: true } },
 	kine: { size: 'release', files: ['test/kine'], needs: { kine: true } },
-	'slow-unit': { size: 'release', args: mocha('test/unit/**/*.test.ts'), only: '@release$' },
 	fuzz: { size: 'release', files: ['test/fuzz'] },
 	// These build again, in this folder.
 	package: {
@@ -113,7 +118,8 @@ export const suites = {
 	},
 	cluster: {
 		size: 'lab',
-		args: mocha('test/cluster/**/*.test.ts'),
+		files: ['test/cluster/**'],
+		together: true,
 		needs: {
 			etcd: [defaultEtcdVersion, '3.7'],
 			cluster: true,
@@ -126,19 +132,21 @@ export const suites = {
 	},
 	upgrade: {
 		size: 'lab',
-		args: mocha('test/drills/kubeadm/upgrade.test.ts'),
+		files: ['test/drills/kubeadm/upgrade.test.ts'],
 		needs: { namespaces: true, sshd: true, drillNodes: true },
 		alone: true,
 	},
 	'drill-lab': {
 		size: 'lab',
-		args: mocha('test/drills/kubeadm/lab.test.ts'),
+		files: ['test/drills/kubeadm/lab.test.ts'],
 		needs: { namespaces: true, sshd: true, drillNodes: true },
 		alone: true,
 	},
 	'cluster-api': {
 		size: 'lab',
-		args: [join('test', 'cluster-api', 'in-own-network.ts'), ...mocha('test/cluster-api/**/*.test.ts')],
+		args: [join('test', 'cluster-api', 'in-own-network.ts')],
+		files: ['test/cluster-api/**'],
+		together: true,
 		needs: { ...oneEtcd, namespaces: true, clusterApi: true },
 		alone: true,
 	},
@@ -153,47 +161,13 @@ export function selectSuites(size, words) {
 		throw new Error(`No suite ${others.join(', ')}; there are ${names.join(', ')}.`);
 	}
 	if (others.length > 0 && named.length === 0) named.push('cluster');
-	const included = size === 'release' ? ['quick', 'integration', 'release'] : [size];
+	const included = size === 'release' ? ['quick', 'ci', 'integration', 'release'] : [size];
 	const wanted = named.length > 0 ? named : names.filter(name => included.includes(suites[name].size));
-	// The other suites test what was built.
-	if (wanted.some(name => !['unit', 'static'].includes(name))) wanted.push('build');
+	if (wanted.some(name => !suites[name].readsSources)) wanted.push('build');
 	return names
 		.filter(name => wanted.includes(name))
 		.map(name => ({ ...suites[name], name, isRelease: size === 'release' }))
 		.map(suite => (suite.size === 'lab' && others.length > 0 ? { ...suite, only: others.join('|') } : suite));
-}
-
-/** A folder stands for the test files in it. Node.js 20 has no glob. */
-function listFiles(path) {
-	if (path.endsWith('.test.ts')) return [path];
-	const names = readdirSync(join(root, path)).filter(name => name.endsWith('.test.ts'));
-	return names.sort().map(name => `${path}/${name}`);
-}
-
-/** The pattern for the titles that a suite runs of a file. */
-function titlePattern({ size, only, without, isRelease }, file) {
-	const required = [only, size !== 'quick' && quickFiles.includes(file) && tagged].filter(Boolean);
-	const excluded = [without, !isRelease && '@release'].filter(Boolean);
-	return `^${required.map(each => `(?=.*(?:${each}))`).join('')}${excluded.map(each => `(?!.*(?:${each}))`).join('')}`;
-}
-
-/** Whether all tests of a file are in blocks with this tag. Loading it only to find no test takes a second or two. */
-function hasOnlyTagged(file, tag) {
-	const statements = readFileSync(resolve(root, file), 'utf8').match(/^(?:for |if |await |\w+\().*/gm) ?? [];
-	return statements.length > 0 && statements.every(line => line.startsWith('describe(') && line.includes(tag));
-}
-
-/** The processes that run these suites. */
-export function listJobs(selected) {
-	return selected.flatMap(suite => {
-		if (suite.files === undefined) {
-			const grep = suite.only === undefined ? undefined : titlePattern(suite);
-			return [{ suite, name: suite.name, args: suite.args, grep }];
-		}
-		const all = [...new Set(suite.files.flatMap(listFiles))];
-		const files = all.filter(file => suite.isRelease || !hasOnlyTagged(file, '@release'));
-		return files.map(file => ({ suite, name: file, args: mocha(file), grep: titlePattern(suite, file) }));
-	});
 }
 
 /** The options of `setUp` for all of these suites. */

@@ -13,6 +13,8 @@ export interface Counts {
 	failures: Failure[];
 	/** The first failures of tests that needed a second attempt. */
 	retried: Failure[];
+	/** The seconds of the tests and hooks of each file. */
+	fileSeconds?: Record<string, number>;
 }
 
 /** Adds counts to the file for the whole run, if there is one. */

@@ -112,7 +112,7 @@ async function builtBy(path: string): Promise<readonly (readonly [place: string,
 	return built;
 }
 
-describe('Regular expressions', () => {
+describe('Regular expressions @ci', () => {
 	it('run in linear time', async function () {
 		this.timeout(120_000);
 		const patterns = new Map<string, readonly [place: string, pattern: RegExp]>();

@@ -44,7 +44,7 @@ describe('A secret that a text names', () => {
 		assert.equal(withoutSecretsIn('data:\n  a: zq9\nkind: ConfigMap'), 'data:\n  a: zq9\nkind: ConfigMap');
 	});
 
-	it('takes time in proportion to the length of a line', function () {
+	it('takes time in proportion to the length of a line @ci', function () {
 		this.timeout(60_000);
 		const starts = Object.values(secretKinds)
 			.flat()

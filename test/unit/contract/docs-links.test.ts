@@ -40,7 +40,7 @@ function brokenLinks(page: string, text: string): string[] {
 
 describe('Links of the documentation', () => {
 	it('lead to files and headings that exist', () => {
-		const patterns = ['*.md', '{agent-plugin,bench,docs,media,scripts}/**/*.md', 'test/*/README.md'];
+		const patterns = ['*.md', '{agent-plugin,bench,docs,media,scripts}/**/*.md', 'test/{,*/}README.md'];
 		const pages = globSync(patterns, { cwd: root });
 		assert.ok(pages.includes('README.md'));
 		const broken = pages.flatMap(page => brokenLinks(page, read(page)).map(link => `${page}: ${link}`));

@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
-describe('The rule against import cycles', () => {
+describe('The rule against import cycles @ci', () => {
 	it('reports cycles through static, dynamic and type imports, and no file outside them', () => {
 		const cwd = makeTempDir('cycles');
 		mkdirSync(join(cwd, 'src'));

@@ -54,7 +54,7 @@ const examples = [
 	['scripts/some.mjs', 'try { run(); } catch {}', 'no-empty'],
 ] as const;
 
-describe('Lint', () => {
+describe('Lint @ci', () => {
 	const eslint = new ESLint();
 	for (const [filePath, code, rule] of examples) {
 		it(`${rule ? 'refuses' : 'allows'} in ${filePath}: ${code}`, async () => {

@@ -32,7 +32,7 @@ describe('The manual', () => {
 	});
 
 	it('shows developers only paths that exist', () => {
-		const text = read('docs/architecture.md') + read('CONTRIBUTING.md');
+		const text = read('docs/architecture.md') + read('CONTRIBUTING.md') + read('test/README.md');
 		const paths = text.match(/(?<=`)[\w.-]+(?:\/[\w.-]+)+(?=\/?`)/g) ?? [];
 		const isExample = (path: string) => /^out\/|^phases\/|my-/.test(path);
 		const exists = (path: string) => ['', 'src/', 'node_modules/'].some(folder => existsSync(folder + path));

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { listJobs } from '../../../scripts/jobs.mjs';
 import { runJobs, summarize } from '../../../scripts/run-suite.mjs';
-import { listJobs } from '../../../scripts/suites.mjs';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
-describe('A run of test files', () => {
+describe('A run of test files @ci', () => {
 	let dir: string;
 	beforeEach(() => (dir = makeTempDir('suite')));
 	afterEach(() => removeTempDir(dir));
 
 	/** Each file has one test for each body, in which `attempt` counts the runs of that test. */
-	async function run(files: Record<string, Record<string, string>>, settings = {}, isListed = true) {
+	async function run(files: Record<string, Record<string, string>>, settings = {}, isListed = true, times = {}) {
 		const log = join(dir, 'log');
 		writeFileSync(log, '');
 		const paths = Object.entries(files).map(([name, bodies]) => {
@@ -31,15 +31,16 @@ describe('A run of test files', () => {
 		});
 		const suite = { name: 'sample', files: paths, needs: { etcd: [] }, ...settings };
 		const retried = isListed ? paths : [];
-		const results = await runJobs(listJobs([suite]), { dir, lanes: 2, retried, print: () => undefined });
-		const { total, failed, lines } = summarize([suite], results, false);
+		const results = await runJobs(listJobs([suite], { times }), { dir, lanes: 2, retried, print: () => undefined });
+		const { total, failed, lines } = summarize([suite], results);
 		return {
 			outcome: {
 				failed,
-				failsRelease: summarize([suite], results, true).failed,
+				failsRelease: summarize([suite], results, { strict: true }).failed,
 				passed: total.passed,
 				failures: total.failures.map(({ error }) => error),
 			},
+			results,
 			text: lines.join('\n'),
 			started: readFileSync(log, 'utf8').trimEnd().split('\n'),
 		};
@@ -79,6 +80,19 @@ describe('A run of test files', () => {
 	it('fails if a suite has no test left', async () => {
 		const { outcome } = await run({ one: { 'slow @release': '' } });
 		assert.deepEqual(outcome.failures, ['no test ran']);
+	});
+
+	it('starts the file with the longest recorded time first', async () => {
+		const times = { sample: { [join(dir, 'one.test.ts')]: 1, [join(dir, 'two.test.ts')]: 9 } };
+		const { started } = await run({ one: { short: '' }, two: { long: '' } }, { atOnce: 1 }, false, times);
+		assert.deepEqual(started, ['long', 'short']);
+	});
+
+	it('runs a spread suite in one process for each core, and times each of its files', async () => {
+		const { outcome, results } = await run({ one: { a: '' }, two: { b: '' }, three: { c: '' } }, { spread: true });
+		const timed = results.flatMap(({ fileSeconds }) => Object.keys(fileSeconds).map(file => basename(file)));
+		assert.deepEqual([outcome.passed, results.length], [3, 2]);
+		assert.deepEqual(timed.sort(), ['one.test.ts', 'three.test.ts', 'two.test.ts']);
 	});
 
 	it('runs files beside each other', async () => {

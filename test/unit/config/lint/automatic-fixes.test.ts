@@ -76,7 +76,7 @@ const variations: Record<string, (text: string, pick: number) => string> = {
 	'a label as the release': text => text.replace(/(?<=^kubernetesVersion: ).*/gm, 'stable-1.30'),
 };
 
-describe('All automatic fixes', function () {
+describe('All automatic fixes @ci', function () {
 	this.timeout(180_000);
 	const releases = fc.constantFrom<Targets>(
 		{},

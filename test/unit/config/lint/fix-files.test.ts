@@ -64,7 +64,7 @@ async function run(files: Record<string, string | Uint8Array>, ...args: string[]
 describe('A fix or migration', function () {
 	this.timeout(180_000);
 
-	it('adds no error to any fixture, for a random Kubernetes version', () => {
+	it('adds no error to any fixture, for a random Kubernetes version @ci', () => {
 		const minors = fc.sample(fc.integer({ min: 22, max: 37 }), { seed: 20, numRuns: changeable().length });
 		let offered = 0;
 		for (const [index, fixture] of changeable().entries()) {
@@ -164,7 +164,7 @@ const encodings: Record<string, (text: string) => Buffer> = {
 describe('The bytes outside of a fix or migration', function () {
 	this.timeout(180_000);
 
-	it('stay the same in each fixture, with a random encoding and random line ends', () => {
+	it('stay the same in each fixture, with a random encoding and random line ends @ci', () => {
 		const form = fc.record({
 			encoding: fc.constantFrom(...Object.entries(encodings)),
 			ends: fc.array(fc.constantFrom('\n', '\r\n'), { minLength: 1, maxLength: 5 }),

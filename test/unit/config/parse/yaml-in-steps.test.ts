@@ -52,7 +52,7 @@ describe('YAML that is parsed in steps', () => {
 		assert.equal(progress.size, 100);
 	});
 
-	it('has a limit on tokens', async () => {
+	it('has a limit on tokens @ci', async () => {
 		await assert.rejects(finish(parseYamlInSteps('\n'.repeat(3_000_001))), /more than 3000000 tokens/);
 	});
 });
