@@ -34,7 +34,11 @@ const inServers = names => names.map(name => `test/servers/${name}.test.ts`);
 const matrixFile = `${faultMatrix}/fault-matrix.test.ts`;
 const quickEtcdFiles = inServers(['read-only']);
 const liveFiles = inServers(['live-keys', 'live-members', 'operations', 'deleted-secrets', 'live-stats', 'progress']);
-const safetyFiles = inServers(['safe-plans', 'safe-recovery']);
+const safetyFiles = inServers([
+	...['safe-plans', 'safe-plans-damaged', 'safe-plans-histories', 'safe-plans-unlisted'],
+	...['safe-recovery-api-server', 'safe-recovery-damaged', 'safe-recovery-histories', 'safe-recovery-unread'],
+	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
+]);
 const walkFiles = ['test/e2e/walk.test.ts'];
 
 /** CI runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
@@ -68,12 +72,19 @@ export const suites = {
 	format: staticCheck('ci', bin('prettier/bin/prettier.cjs'), '--check', '.', '--cache', '--log-level', 'warn'),
 	cycles: staticCheck('ci', bin('dependency-cruiser/bin/dependency-cruiser.mjs'), 'src'),
 	generated: staticCheck('ci', join('scripts', 'generate.ts'), '--check'),
-	'slow-unit': { size: 'ci', files: ['test/unit/**'], containing: '@ci', only: '@ci', spread: true, readsSources: true },
+	'slow-unit': {
+		size: 'ci',
+		files: ['test/unit/**'],
+		containing: '@ci',
+		only: '@ci',
+		spread: true,
+		readsSources: true,
+	},
 	corpus: { size: 'ci', files: ['test/corpus'], readsSources: true },
 	released: { size: 'ci', files: ['test/released'] },
 	'etcd-faults': { size: 'ci', files: [matrixFile], without: tagged, needs: oneEtcd, independent: true },
 	live: { size: 'ci', files: liveFiles, without: tagged, needs: oneEtcd, atOnce: 2 },
-	safety: { size: 'ci', files: safetyFiles, needs: { ...allEtcd, sshd: true, diskTools: true, namespaces: true } },
+	safety: { size: 'ci', files: safetyFiles, needs: { ...servers, namespaces: true } },
 	walks: { size: 'ci', files: walkFiles, needs: { ...oneEtcd, ...browser }, alone: true },
 	busy: {
 		size: 'integration',
@@ -89,7 +100,13 @@ export const suites = {
 	},
 	// Each step of these two waits for the browser. Beside other suites on two cores, it takes five times as long and misses its time limits.
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window, alone: true },
-	e2e: { size: 'integration', files: ['test/e2e'], except: walkFiles, needs: { ...window, namespaces: true }, alone: true },
+	e2e: {
+		size: 'integration',
+		files: ['test/e2e'],
+		except: walkFiles,
+		needs: { ...window, namespaces: true },
+		alone: true,
+	},
 	faults: {
 		size: 'integration',
 		files: [faultMatrix],

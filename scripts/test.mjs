@@ -25,7 +25,8 @@ try {
 	});
 	size = values.size;
 	recordsTimes = values['record-times'];
-	if (recordsTimes && size === 'release') throw new Error('The recorded times are those without the tests of a release.');
+	if (recordsTimes && size === 'release')
+		throw new Error('The recorded times are those without the tests of a release.');
 	selected = selectSuites(size, positionals);
 	await setUp(needsOf(selected));
 } catch (error) {

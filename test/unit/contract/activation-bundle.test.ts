@@ -5,7 +5,7 @@ import { satisfies } from 'semver';
 import { bundleOptions, entries } from '../../../scripts/bundles.ts';
 import { bundledPackages } from '../../../scripts/notice.ts';
 
-describe('The activation bundle', () => {
+describe('The activation bundle @ci', () => {
 	let metafile: Metafile;
 
 	before(async function () {
@@ -52,7 +52,7 @@ describe('The activation bundle', () => {
 	});
 });
 
-describe('The bundle of diagnose', () => {
+describe('The bundle of diagnose @ci', () => {
 	it('starts with the checks of etcd, and without those of other sources or a YAML parser', async () => {
 		const { metafile } = await build({ ...bundleOptions('cli-start'), write: false });
 		const inputs = startup(metafile, entries['cli-start']).flatMap(path =>
@@ -77,7 +77,7 @@ const libraries = {
 	'webview-cluster': 'node_modules/uplot',
 } as const;
 
-describe('A shipped library', () => {
+describe('A shipped library @ci', () => {
 	const metafiles = new Map<string, Metafile>();
 
 	before(async function () {

@@ -50,11 +50,19 @@ describe('The suites of tests', () => {
 		const jobs = listJobs(selectSuites('quick', ['unit']), { times: { unit: { [long]: 900, [other]: 5 } }, cores: 2 });
 		const [first, second] = jobs.map(testFilesOf);
 		assert.deepEqual(first, [long]);
-		assert.equal(second.length, jobsOf('quick').filter(({ suite }) => suite.spread).flatMap(testFilesOf).length - 1);
+		assert.equal(
+			second.length,
+			jobsOf('quick')
+				.filter(({ suite }) => suite.spread)
+				.flatMap(testFilesOf).length - 1,
+		);
 	});
 
 	it('run each unit test in npm test or, with the tag, in CI', () => {
-		const patternsOf = (size: string) => jobsOf(size).filter(({ suite }) => suite.spread).map(({ grep }) => new RegExp(grep));
+		const patternsOf = (size: string) =>
+			jobsOf(size)
+				.filter(({ suite }) => suite.spread)
+				.map(({ grep }) => new RegExp(grep));
 		const sizesOf = (title: string) => ['quick', 'ci'].filter(size => patternsOf(size).some(each => each.test(title)));
 		assert.deepEqual(['A check finds', 'A sweep @ci finds'].map(sizesOf), [['quick'], ['ci']]);
 		assert.ok(filesOf('ci').includes('test/unit/base/regular-expressions.test.ts'));
@@ -77,7 +85,14 @@ describe('The suites of tests', () => {
 	});
 
 	it('run each test of the shared files once before a release, and earlier unless it has the tag @ci', async () => {
-		const dryRun = ['node_modules/mocha/bin/mocha.js', '--no-config', '--dry-run', '--reporter', 'json', ...sharedFiles];
+		const dryRun = [
+			'node_modules/mocha/bin/mocha.js',
+			'--no-config',
+			'--dry-run',
+			'--reporter',
+			'json',
+			...sharedFiles,
+		];
 		const testsWith = async (versions: string) =>
 			JSON.parse(await run(process.execPath, dryRun, { env: { ...process.env, QUORUM_TEST_ETCD: versions } })).tests;
 		const [quick, all] = await Promise.all([testsWith('3.6'), testsWith('')]);

@@ -13,7 +13,7 @@ async function findFirstCause(name: string, access: string) {
 	return (await replayEvidence(readDrill(keptFolder, name).evidence[access])).report.causes[0];
 }
 
-describe('One fault of a drill', function () {
+describe('One fault of a drill @ci', function () {
 	this.timeout(300_000);
 	const names = listDrills(keptFolder);
 

@@ -14,7 +14,7 @@ function readWithFiles(scenario: string) {
 /** `inspect` can report the present time. */
 const withoutTime = (json: string) => json.replace(/"takenAt":"[^"]+"/, '');
 
-describe('The one diagnosis of an input of the corpus has the text, JSON and exit code of the command', () => {
+describe('The one diagnosis of an input of the corpus has the text, JSON and exit code of the command @ci', () => {
 	for (const [title, read] of Object.entries({
 		'a recording': () => readDrill(keptFolder, 'etcd-1-017').evidence['ssh'],
 		'a recording with files': () => readWithFiles('etcd-flag'),

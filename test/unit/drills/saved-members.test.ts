@@ -10,7 +10,7 @@ async function findCauses(drill: string, edit = (_name: string, text: string): s
 	return report.causes;
 }
 
-describe('The saved logs of several members', function () {
+describe('The saved logs of several members @ci', function () {
 	this.timeout(60_000);
 
 	it('show a member that is cut off as the probes do, in one cause without a recovery', async () => {
@@ -119,7 +119,7 @@ describe('The saved logs of several members', function () {
 	});
 });
 
-describe('The saved log of a kubelet', () => {
+describe('The saved log of a kubelet @ci', () => {
 	it('has no open error about a pod whose failure the report shows', async () => {
 		const { report } = await replayEvidence(readDrill(keptFolder, 'kubeadm-1-001').evidence['saved']);
 		assert.match(report.causes[0].because, /^kube-controller-manager cannot read/);

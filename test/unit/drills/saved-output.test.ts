@@ -10,7 +10,7 @@ function readFiles(name: string, edit = (text: string, _file: string) => text) {
 const inspect = files => inspectTexts(Object.fromEntries(files));
 const listIds = ({ report }) => (report.causes ?? []).map(({ cause }) => cause);
 
-describe('The saved logs of several members', function () {
+describe('The saved logs of several members @ci', function () {
 	this.timeout(120_000);
 
 	for (const name of ['etcd-1-000', 'etcd-1-001', 'etcd-1-006', 'etcd-1-016', 'etcd-1-046', 'etcd-3-013']) {
@@ -64,7 +64,7 @@ describe('The saved logs of several members', function () {
 	});
 });
 
-describe('The saved logs of several programs', () => {
+describe('The saved logs of several programs @ci', () => {
 	it('give one cause for a file that they share, and two for two files', async () => {
 		const other = (text, file) => (file === 'kubelet.log' ? text.replaceAll('pki/ca.crt', 'pki/own.crt') : text);
 		assert.equal(listIds(await inspect(readFiles('kubeadm-1-006'))).length, 1);

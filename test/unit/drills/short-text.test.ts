@@ -11,7 +11,7 @@ async function print(name: string, access: string, ...options: string[]): Promis
 	return (await runInProcess([...args, ...options], folder)).stdout.replace(/\s+/g, ' ');
 }
 
-describe('The text of a report that would not fit a screen', function () {
+describe('The text of a report that would not fit a screen @ci', function () {
 	this.timeout(60_000);
 
 	it('counts the warnings beside a known reason, and keeps the errors', async () => {
@@ -66,7 +66,7 @@ describe('The text of a report that would not fit a screen', function () {
 	});
 });
 
-describe('The words of a report', function () {
+describe('The words of a report @ci', function () {
 	this.timeout(60_000);
 
 	it('quote a line without the fields of its logger, from a pod as from a file', async () => {
@@ -89,7 +89,7 @@ describe('The words of a report', function () {
 	});
 });
 
-describe('The first line without a cause', function () {
+describe('The first line without a cause @ci', function () {
 	this.timeout(60_000);
 
 	it('begins with an error, before what works', async () => {
@@ -111,7 +111,7 @@ describe('The first line without a cause', function () {
 	});
 });
 
-describe('A report with a reason', function () {
+describe('A report with a reason @ci', function () {
 	this.timeout(60_000);
 
 	it('leaves the infos, and the members of a sound etcd, to --details', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { decideUrgency } from '../../../src/engine/urgency.ts';
 import { judgeRecorded } from '../../support/judged-drills.ts';
 
-describe('A member whose own clients fail', function () {
+describe('A member whose own clients fail @ci', function () {
 	this.timeout(60_000);
 
 	it('costs only redundancy while others serve, but cannot wait, also with votes to spare', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { inspectSaved, judgeRecorded } from '../../support/judged-drills.ts';
 
-describe('A member that rejects the certificates of its peers', function () {
+describe('A member that rejects the certificates of its peers @ci', function () {
 	this.timeout(60_000);
 
 	for (const drill of ['etcd-1-052', 'etcd-1-053']) {
@@ -13,7 +13,7 @@ describe('A member that rejects the certificates of its peers', function () {
 	}
 });
 
-describe('A leader whose large messages reach no majority', function () {
+describe('A leader whose large messages reach no majority @ci', function () {
 	this.timeout(60_000);
 
 	it('is not said to work', () => {
