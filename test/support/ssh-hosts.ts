@@ -202,6 +202,9 @@ UsePAM no
 PidFile none
 SetEnv PATH=${join(folder, 'bin')}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 LogLevel INFO
+# The cheapest of the default algorithms.
+KexAlgorithms curve25519-sha256
+Ciphers aes128-gcm@openssh.com
 `;
 }
 

@@ -121,7 +121,7 @@ export async function startStaticPodCluster({
 	const initial = members.map(({ host, peerUrl }) => `${host}=${peerUrl}`).join(',');
 	const cluster = new StaticPodCluster(hosts, members, binaries.etcdctl);
 	try {
-		for (const member of members) {
+		const install = async (member: PodMember): Promise<void> => {
 			if (supervisor === 'systemd') {
 				const wal = hasWalDir ? 'ETCD_WAL_DIR=/var/lib/etcd-wal\n' : '';
 				const files = variablesOf(member, binaries.etcd, initial) + wal;
@@ -134,7 +134,8 @@ export async function startStaticPodCluster({
 				member.manifest = manifestOf(member, image, initial, flags);
 				await hosts.run(member.host, manifestScript, member.manifest);
 			}
-		}
+		};
+		await Promise.all(members.map(install));
 		await cluster.etcdctl(['endpoint', 'health']);
 	} catch (error) {
 		await cluster.close();
