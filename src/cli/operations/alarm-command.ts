@@ -24,11 +24,8 @@ export function alarmCommand(exit: (code: number) => void): Command {
 		.addOption(new Option('--alarm <kind>', t('alarm to disarm')).choices(['NOSPACE', 'CORRUPT']).default('NOSPACE'))
 		.action(async (member: string | undefined, flags: OperationFlags & { alarm: 'NOSPACE' | 'CORRUPT' }) => {
 			const { disarmPlan } = await import('../../operations/maintenance/alarms.ts');
-			exit(
-				await operate(flags, state => disarmPlan(state, flags.alarm, member), {
-					comparesData: flags.alarm === 'CORRUPT',
-				}),
-			);
+			const planKind = flags.alarm === 'CORRUPT' ? 'disarm-corrupt' : 'disarm';
+			exit(await operate(flags, state => disarmPlan(state, flags.alarm, member), planKind));
 		});
 	withSourceFlag(withOperationFlags(command.command('resolve')))
 		.description(t('Resolve a NOSPACE alarm: snapshot, compact, defragment, raise the quota, disarm'))

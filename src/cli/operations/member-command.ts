@@ -42,7 +42,7 @@ export function memberCommand(exit: (code: number) => void): Command {
 		.description(t('Change the peer URLs of a member'))
 		.action(async (member: string, peerUrls: readonly string[], flags: OperationFlags) => {
 			const { updateMemberPlan } = await plans();
-			exit(await operate(flags, state => updateMemberPlan(state, member, peerUrls), { comparesData: false }));
+			exit(await operate(flags, state => updateMemberPlan(state, member, peerUrls), 'member-update'));
 		});
 	withSourceFlag(withOperationFlags(command.command('remove <member>')))
 		.description(t('Remove a member, after showing the effect on the quorum'))

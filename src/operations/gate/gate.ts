@@ -44,7 +44,8 @@ const stances: Readonly<Record<string, Stance>> = {
 
 /** Whether the members must calculate hashes before a plan. They must if its kind is not known yet. */
 export function needsHashes(kind = ''): boolean {
-	return stances[kind] !== 'ignores-data';
+	// These two copy and delete no data, but heed what is found without hashes.
+	return stances[kind] !== 'ignores-data' && !['disarm', 'member-update'].includes(kind);
 }
 
 /** The arguments of a command of Quorum, without the options for access and consent. */
@@ -77,7 +78,7 @@ export class GateRefusal extends ExpectedError {
 export function passGate(state: ClusterState, kind: string, command?: Words, leaving?: MemberState): string[] {
 	const stance = stances[kind] ?? 'stops';
 	const seen = describeDifferences(state);
-	const counts = differencesIn(state).some(({ about }) => needsHashes(kind) || about === 'identity');
+	const counts = differencesIn(state).some(({ about }) => stance !== 'ignores-data' || about === 'identity');
 	if (!counts || stance === 'reports') {
 		return seen;
 	}

@@ -4,7 +4,7 @@ import { ProbeError } from '../../../src/net/request-failure.ts';
 import { calls } from '../../../src/etcd/client/calls.ts';
 import type { ClusterState } from '../../../src/operations/cluster-state.ts';
 import { compare, comparedFacts, guardingChecks } from '../../../src/operations/gate/compare.ts';
-import { GateRefusal } from '../../../src/operations/gate/gate.ts';
+import { GateRefusal, needsHashes } from '../../../src/operations/gate/gate.ts';
 import { withComparison, withSource } from '../../../src/operations/gate/source.ts';
 import { compactPlan } from '../../../src/operations/maintenance/compact.ts';
 import { defragmentPlan } from '../../../src/operations/maintenance/defragment.ts';
@@ -71,6 +71,11 @@ describe('The gate before plans', () => {
 			['member replace m1'],
 		);
 		assert.match(defragmentPlan(state).notes[0], /The data of m1 .* differs/);
+	});
+
+	it('has the members calculate hashes unless it knows that the plan needs none', () => {
+		const kinds = [undefined, 'new-kind', 'disarm-corrupt', 'member-remove', 'defragment', 'disarm', 'member-update'];
+		assert.deepEqual(kinds.filter(needsHashes), kinds.slice(0, 4));
 	});
 
 	it('does not stop a plan, nor doubt a snapshot, because one member is down or slow', () => {
