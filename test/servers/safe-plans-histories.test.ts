@@ -1,3 +1,3 @@
 import { describePlansOn } from '../support/diverged-plans.ts';
 
-describePlansOn(title => !title.startsWith('a damaged'));
+describePlansOn(title => !title.startsWith('a damaged') && !title.startsWith('an empty'));

@@ -1,0 +1,3 @@
+import { describePlansOn } from '../support/diverged-plans.ts';
+
+describePlansOn(title => title.startsWith('an empty'));
