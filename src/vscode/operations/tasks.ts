@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
-import { addMember, disarm, moveLeader, planCompaction, resolveNospace } from './cluster-operations.ts';
+import { addMember, moveLeader, resolveNospace } from './cluster-operations.ts';
 import { promote, replace } from './member-operations.ts';
 import { perform } from './operate-cluster.ts';
 import { pickMember } from './pick-member.ts';
@@ -13,16 +13,8 @@ import type { Plan } from '../../operations/plan.ts';
 
 type End = Promise<PlanEnd | undefined>;
 
-export function compactEtcd(app: App, cluster?: unknown): End {
-	return perform(app, cluster, { label: t('Compact'), plan: planCompaction });
-}
-
 export function freeSpace(app: App, cluster?: unknown): End {
 	return perform(app, cluster, { label: t('Free space'), plan: resolveNospace });
-}
-
-export function disarmAlarm(app: App, cluster?: unknown): End {
-	return perform(app, cluster, { label: t('Disarm an alarm'), plan: disarm });
 }
 
 export function transferLeadership(app: App, cluster?: unknown): End {
