@@ -26,7 +26,10 @@ const churn = { valueBytes: 64 * 1024, keys: 256, prefix: 'churn' };
 /** A real API server on three real members, one of which nears its quota. No kubelet runs: nodes and pods are only objects. */
 export async function startContext(): Promise<Scene> {
 	const names = ['cp-1', 'cp-2', 'cp-3'];
-	const server = await startKubeApiServer({ etcd: { size: 3, names, quotaBytes, tls: true, metricsUrls: true } });
+	const server = await startKubeApiServer({
+		minor: '1.36',
+		etcd: { size: 3, names, quotaBytes, tls: true, metricsUrls: true },
+	});
 	const kubelet = await startKubelet(server.pki);
 	const { etcd } = server;
 	const close = () => kubelet.close().finally(() => server.close());
