@@ -124,3 +124,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 	}
 	return cluster;
 }
+
+/** One member that no other will join. It waits a random part of its election timeout before it serves, so that is short. */
+export function startSingle(options: ClusterOptions = {}): Promise<Cluster> {
+	return startCluster({ size: 1, heartbeatMs: 20, electionMs: 100, ...options });
+}

@@ -5,7 +5,9 @@ import { startCluster, type Cluster, type ClusterOptions, type EtcdVersion } fro
 import { reached } from '../../support/load.ts';
 import { makePki } from '../../support/pki.ts';
 import { freePort } from '../../support/ports.ts';
+import { until } from './scene.ts';
 import { slowDown } from './slowness.ts';
+import { moveLeader, startSteadyCluster, untilConnected } from './steady-cluster.ts';
 
 /** A cluster with a fault, and the arguments of its diagnosis. */
 export interface Scene {
@@ -46,14 +48,18 @@ export const always: Readonly<Record<EtcdVersion, readonly string[]>> = {
 const healthy =
 	(options: ClusterOptions = {}) =>
 	async (version: EtcdVersion): Promise<Scene> => ({
-		cluster: await startCluster({ version, ...options }),
+		cluster: await startSteadyCluster({ version, ...options }),
 	});
 
-/** Starts a cluster and then causes a fault. */
+/** Starts a cluster and then causes a fault. `startCluster` is for one that needs an election, or hides all members. */
 const after =
-	(harm: (cluster: Cluster) => Promise<Partial<Scene> | void>, options: ClusterOptions = {}) =>
+	(
+		harm: (cluster: Cluster) => Promise<Partial<Scene> | void>,
+		options: ClusterOptions = {},
+		start = startSteadyCluster,
+	) =>
 	async (version: EtcdVersion): Promise<Scene> => {
-		const cluster = await startCluster({ version, ...options });
+		const cluster = await start({ version, ...options });
 		try {
 			return { cluster, ...(await harm(cluster)) };
 		} catch (error) {
@@ -62,8 +68,7 @@ const after =
 		}
 	};
 
-/** Long enough for the other members to detect the fault and elect a leader. */
-const settle = (ms = 2500) => new Promise<void>(resolve => setTimeout(resolve, ms));
+const settle = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms));
 
 const withClientCertificate = (cluster: Cluster): readonly string[] => {
 	const { pki } = cluster;
@@ -77,7 +82,7 @@ const withClientCertificate = (cluster: Cluster): readonly string[] => {
 async function detectedCorruption(cluster: Cluster): Promise<void> {
 	const value = Buffer.alloc(1000, 'sound');
 	await cluster.etcdctl(['put', 'altered', value.toString()]);
-	await settle(500);
+	await cluster.member(1).ready();
 	await cluster.corruptMember(1, value, Buffer.alloc(1000, 'harm!'), { wait: false });
 	const deadline = Date.now() + 30_000;
 	while (!(await cluster.etcdctl(['alarm', 'list'])).includes('CORRUPT')) {
@@ -103,6 +108,21 @@ async function compacted(cluster: Cluster, maxBytes: number): Promise<void> {
 		if (Date.now() > deadline) throw new Error(`After compaction ${inUse.join(', ')} bytes are in use.`);
 		await settle(300);
 	}
+}
+
+const smallQuota = 16 * 1024 * 1024;
+
+/** Waits until each member is above 80 % of the small quota. A database grows only when etcd commits a batch of writes. */
+function nearQuota(cluster: Cluster): Promise<void> {
+	return until('the commit of the writes', async () => {
+		const status = await cluster.etcdctl(['endpoint', 'status'], { endpoint: cluster.endpoints.join(), json: true });
+		const large = [...status.matchAll(/"dbSize":(\d+)/g)].filter(([, bytes]) => Number(bytes) > 0.8 * smallQuota);
+		return large.length === cluster.members.length;
+	});
+}
+
+function unlessFull(error: unknown): void {
+	if (!String(error).includes('database space exceeded')) throw error;
 }
 
 /** Enables authentication with a root user and a user without permissions. */
@@ -149,8 +169,8 @@ export const faults: readonly Fault[] = [
 		group: 'member',
 		fault: `endpoint ${index + 1} of 3 killed`,
 		make: after(async cluster => {
+			if (index === 0) await moveLeader(cluster, 1);
 			await cluster.member(index).kill();
-			await untilElected(cluster, index);
 		}),
 		expect: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
 	})),
@@ -159,7 +179,6 @@ export const faults: readonly Fault[] = [
 		fault: 'hung (SIGSTOP)',
 		make: after(async cluster => {
 			cluster.member(1).pause();
-			await untilElected(cluster, 1);
 			return { args: ['--timeout', '2s'], close: () => cluster.member(1).resume() };
 		}),
 		expect: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
@@ -167,11 +186,18 @@ export const faults: readonly Fault[] = [
 	{
 		group: 'member',
 		fault: 'two of three killed',
-		make: after(async cluster => {
-			await Promise.all([cluster.member(0).kill(), cluster.member(1).kill()]);
-			await settle(4000);
-			return { args: ['--timeout', '2s'] };
-		}),
+		// With the default election timeout, the survivor soon misses its leader.
+		make: after(
+			async cluster => {
+				await Promise.all([cluster.member(0).kill(), cluster.member(1).kill()]);
+				await until('the survivor has no leader', async () =>
+					/^etcd_server_has_leader 0$/m.test((await cluster.member(2).get('/metrics'))?.body ?? ''),
+				);
+				return { args: ['--timeout', '2s'] };
+			},
+			{},
+			startCluster,
+		),
 		expect: ['etcd/member-unreachable', 'etcd/quorum-lost', 'etcd/no-leader', 'etcd/read-fails'],
 	},
 	{
@@ -200,8 +226,7 @@ export const faults: readonly Fault[] = [
 			const member = cluster.member(1);
 			await member.stop();
 			member.launch(['--name=m0']);
-			await member.ready();
-			await settle();
+			await untilConnected(cluster);
 		}),
 		expect: ['etcd/member-name-ambiguous'],
 	},
@@ -217,14 +242,15 @@ export const faults: readonly Fault[] = [
 		fault: 'NOSPACE',
 		make: after(
 			async cluster => {
-				// etcd rejects the write that exceeds the quota.
-				await cluster.fill({ bytes: 24 * 1024 * 1024 }).catch(error => {
-					if (!String(error).includes('database space exceeded')) {
-						throw error;
-					}
+				await cluster.fill({ bytes: smallQuota }).catch(unlessFull);
+				await nearQuota(cluster);
+				// etcd raises the alarm for a write after the commit that has exceeded the quota.
+				await until('the alarm', async () => {
+					await cluster.fill({ bytes: 1 }).catch(unlessFull);
+					return (await cluster.etcdctl(['alarm', 'list'])).includes('NOSPACE');
 				});
 			},
-			{ quotaBytes: 16 * 1024 * 1024 },
+			{ quotaBytes: smallQuota },
 		),
 		expect: ['etcd/alarm-nospace', 'etcd/quota-near-limit'],
 	},
@@ -234,8 +260,9 @@ export const faults: readonly Fault[] = [
 		make: after(
 			async cluster => {
 				await cluster.fill({ bytes: 13.5 * 1024 * 1024 });
+				await nearQuota(cluster);
 			},
-			{ quotaBytes: 16 * 1024 * 1024 },
+			{ quotaBytes: smallQuota },
 		),
 		expect: ['etcd/quota-near-limit'],
 	},
@@ -259,9 +286,9 @@ export const faults: readonly Fault[] = [
 		make: after(async cluster => {
 			const value = Buffer.alloc(1000, 'sound');
 			await cluster.etcdctl(['put', 'altered', value.toString()]);
-			await settle(500);
+			await cluster.member(1).ready();
 			await cluster.corruptMember(1, value, Buffer.alloc(1000, 'harm!'));
-			await settle(1000);
+			await untilConnected(cluster);
 		}),
 		expect: ['etcd/data-differs'],
 	},
@@ -286,7 +313,7 @@ export const faults: readonly Fault[] = [
 		fault: `${old} and ${young} mixed @integration`,
 		versions: [young],
 		make: async () => {
-			const cluster = await startCluster({ versions: [old, old, young] });
+			const cluster = await startSteadyCluster({ versions: [old, old, young] });
 			// The members reconnect when the cluster version is set.
 			await cluster.decided(old);
 			return { cluster };
@@ -312,6 +339,7 @@ export const faults: readonly Fault[] = [
 				return { args: ['--cacert', other.ca.cert, ...withClientCertificate(cluster).slice(2)] };
 			},
 			{ tls: true },
+			startCluster,
 		),
 		expect: ['etcd/tls-refused'],
 		hidesIn: etcdVersions,
@@ -319,18 +347,26 @@ export const faults: readonly Fault[] = [
 	{
 		group: 'TLS',
 		fault: 'expired client certificate',
-		make: after(async cluster => ({ args: withClientCertificate(cluster) }), {
-			tls: { client: { notAfter: new Date(Date.now() - 24 * 3_600_000) } },
-		}),
+		make: after(
+			async cluster => ({ args: withClientCertificate(cluster) }),
+			{
+				tls: { client: { notAfter: new Date(Date.now() - 24 * 3_600_000) } },
+			},
+			startCluster,
+		),
 		expect: ['etcd/tls-refused', 'etcd/certificate-expires'],
 		hidesIn: etcdVersions,
 	},
 	{
 		group: 'TLS',
 		fault: 'server certificate without the server name',
-		make: after(async cluster => ({ args: withClientCertificate(cluster) }), {
-			tls: { server: { dnsNames: ['etcd.example'], ipAddresses: ['127.0.0.9'] } },
-		}),
+		make: after(
+			async cluster => ({ args: withClientCertificate(cluster) }),
+			{
+				tls: { server: { dnsNames: ['etcd.example'], ipAddresses: ['127.0.0.9'] } },
+			},
+			startCluster,
+		),
 		expect: ['etcd/tls-refused', 'etcd/certificate-names-mismatch'],
 		hidesIn: etcdVersions,
 	},
@@ -364,8 +400,8 @@ export const faults: readonly Fault[] = [
 		group: 'endpoints',
 		fault: 'one endpoint of another cluster',
 		make: async version => {
-			const cluster = await startCluster({ version });
-			const other = await startCluster({ version, size: 1, token: 'other' });
+			const cluster = await startSteadyCluster({ version });
+			const other = await startSteadyCluster({ version, size: 1, token: 'other' });
 			return {
 				cluster,
 				endpoints: [...cluster.endpoints.slice(0, 2), ...other.endpoints, ...cluster.endpoints.slice(2)],
@@ -415,9 +451,3 @@ export const faults: readonly Fault[] = [
 		expect: ['etcd/slow-peer-round-trip'],
 	},
 ];
-
-/** After a split vote, an election takes longer than `settle`. */
-async function untilElected(cluster: Cluster, lost: number): Promise<void> {
-	await settle();
-	await Promise.all(cluster.members.filter((_, index) => index !== lost).map(member => member.ready()));
-}
