@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { quorum } from '../support/command-line.ts';
-import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { startSingle, type Cluster } from '../support/etcd-cluster.ts';
 
 describe('a snapshot with a deleted Secret', function () {
 	this.timeout(60_000);
@@ -9,7 +9,7 @@ describe('a snapshot with a deleted Secret', function () {
 	const key = '/registry/secrets/shop/database';
 
 	before(async () => {
-		cluster = await startCluster({ size: 1 });
+		cluster = await startSingle();
 		await cluster.etcdctl(['put', '/registry/secrets/shop/kept', 'value']);
 		// etcd reuses the first free pages at once.
 		for (let index = 0; index < 8; index++) {

@@ -7,7 +7,7 @@ import { run } from '../../scripts/setup/exec.mjs';
 import { readSizes } from '../../src/keys/key-sizes.ts';
 import { LiveKeys, type LiveChange } from '../../src/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
-import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { startSingle, type Cluster } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
 import { freePort } from '../support/ports.ts';
 import { versionTag } from '../support/tags.ts';
@@ -16,6 +16,13 @@ describe('The keys of a running cluster', function () {
 	this.timeout(120_000);
 	let cluster: Cluster | undefined;
 	let keys: LiveKeys | undefined;
+	/** For the tests that only read. */
+	let empty: Cluster;
+
+	before(async () => {
+		empty = await startSingle();
+	});
+	after(() => empty?.close());
 
 	afterEach(async () => {
 		keys?.close();
@@ -24,7 +31,7 @@ describe('The keys of a running cluster', function () {
 
 	for (const version of etcdVersions) {
 		it(`include the holder of a lock and those who wait, with etcd ${version}${versionTag(version, '@integration')}`, async () => {
-			cluster = await startCluster({ version, size: 1 });
+			cluster = await startSingle({ version });
 			const leases: string[] = [];
 			while (leases.length < 3) {
 				const id = (await cluster.etcdctl(['lease', 'grant', '600'])).split(' ')[1]?.replace(/^0+/, '') ?? '';
@@ -38,7 +45,7 @@ describe('The keys of a running cluster', function () {
 		});
 
 		it(`are listed and watched with etcd ${version} over TLS, without missing a change while the member restarts${versionTag(version, '@release')}`, async () => {
-			cluster = await startCluster({ version, size: 1, tls: true });
+			cluster = await startSingle({ version, tls: true });
 			const put = (key: string, value: string) => cluster?.etcdctl(['put', key, value]);
 			await put('/app/config', 'v1');
 			await put('/app/deep/a', 'a');
@@ -78,7 +85,7 @@ describe('The keys of a running cluster', function () {
 
 	it('are read and watched with a password, also after a restart made the token invalid', async () => {
 		// A member restores the tokens that were issued after its last snapshot.
-		cluster = await startCluster({ size: 1, flags: ['--snapshot-count=1'] });
+		cluster = await startSingle({ flags: ['--snapshot-count=1'] });
 		await cluster.etcdctl(['user', 'add', 'root:not-real']);
 		await cluster.etcdctl(['auth', 'enable']);
 		const connection = { name: '', endpoints: cluster.endpoints, user: 'root' };
@@ -102,9 +109,8 @@ describe('The keys of a running cluster', function () {
 	});
 
 	it('are watched over one connection for longer than the time limit', async () => {
-		cluster = await startCluster({ size: 1 });
 		const timeoutMs = 3000;
-		keys = await LiveKeys.open({ name: '', endpoints: cluster.endpoints }, {}, timeoutMs);
+		keys = await LiveKeys.open({ name: '', endpoints: empty.endpoints }, {}, timeoutMs);
 		const states: unknown[] = [];
 		const host = { onChange: () => undefined, onState: (state: unknown) => states.push(state), onEnd: assert.fail };
 		await keys.watch('/a', false, host, new AbortController().signal);
@@ -113,7 +119,7 @@ describe('The keys of a running cluster', function () {
 	});
 
 	it('are watched without a gap or repetition if the connection is lost again while the watch catches up', async () => {
-		cluster = await startCluster({ size: 1 });
+		cluster = await startSingle();
 		const member = cluster.member(0);
 		const port = Number(new URL(member.clientUrl).port);
 		const sockets = new Set<Socket>();
@@ -171,14 +177,13 @@ describe('The keys of a running cluster', function () {
 	});
 
 	it('are read from a last known member if the saved one is dead, but not from another cluster', async () => {
-		cluster = await startCluster({ size: 1 });
 		const { header } = JSON.parse(
-			(await cluster.etcdctl(['member', 'list', '--write-out=json'])).replace(/("cluster_id":)(\d+)/, '$1"$2"'),
+			(await empty.etcdctl(['member', 'list', '--write-out=json'])).replace(/("cluster_id":)(\d+)/, '$1"$2"'),
 		);
 		const endpoints = [`http://127.0.0.1:${await freePort()}`];
 		const count = async (clusterId: string) => {
 			keys?.close();
-			const lastKnown = { clusterId, urls: cluster?.endpoints ?? [] };
+			const lastKnown = { clusterId, urls: empty.endpoints };
 			keys = await LiveKeys.open({ name: '', endpoints, discover: true, lastKnown }, {}, 20_000);
 			return keys.count('');
 		};
@@ -187,18 +192,17 @@ describe('The keys of a running cluster', function () {
 	});
 
 	it('let the process end if they are closed during a watch', async () => {
-		cluster = await startCluster({ size: 1 });
 		const script = `const { LiveKeys } = await import('./src/keys/live-keys.ts');
 			const keys = await LiveKeys.open({ name: '', endpoints: [process.argv[1]] }, {}, 20_000);
 			await keys.watch('/a', false, { onState() {} }, new AbortController().signal);
 			keys.close();
 			process.on('beforeExit', () => console.log('ended'));
 			setTimeout(process.exit, 20_000).unref();`;
-		assert.equal(await run(process.execPath, ['--input-type=module', '-e', script, ...cluster.endpoints]), 'ended\n');
+		assert.equal(await run(process.execPath, ['--input-type=module', '-e', script, ...empty.endpoints]), 'ended\n');
 	});
 
 	it('are read by the built command line although proxy variables are set', async () => {
-		cluster = await startCluster({ size: 1 });
+		cluster = await startSingle();
 		await cluster.etcdctl(['put', '/a', 'the value']);
 		// etcd is no proxy, so using it as one fails.
 		const url = cluster.member(0).clientUrl;
@@ -208,7 +212,7 @@ describe('The keys of a running cluster', function () {
 	});
 
 	it('name the stage at which the connection to the member failed', async () => {
-		cluster = await startCluster({ size: 1, tls: true });
+		cluster = await startSingle({ tls: true });
 		const refusal = async (files: { caFile?: string }, reason: RegExp) => {
 			keys?.close();
 			keys = await LiveKeys.open({ name: '', endpoints: cluster?.endpoints ?? [], ...files }, {}, 20_000);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { startSingle, type Cluster } from '../support/etcd-cluster.ts';
 import { quorum } from '../support/command-line.ts';
 import { freePort } from '../support/ports.ts';
 
@@ -10,7 +10,7 @@ describe('quorum live-stats', function () {
 	let cluster: Cluster;
 
 	before(async () => {
-		cluster = await startCluster({ size: 1 });
+		cluster = await startSingle();
 		await cluster.fill({ bytes: 500_000, valueBytes: 200, prefix: '/registry/pods/default/p', keys: 2500 });
 		for (let round = 0; round < 7; round++) {
 			await cluster.etcdctl(['put', '/registry/leases/kube-system/hot', `v${round}`]);

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { diagnoseCluster } from '../../src/app/diagnose.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
-import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { startSingle, type Cluster } from '../support/etcd-cluster.ts';
 
 describe('the progress of a diagnosis', () => {
 	let cluster: Cluster;
 	before(async () => {
-		cluster = await startCluster({ size: 1 });
+		cluster = await startSingle();
 	});
 	after(() => cluster?.close());
 
