@@ -35,7 +35,7 @@ const matrixFile = `${faultMatrix}/fault-matrix.test.ts`;
 const quickEtcdFiles = inServers(['read-only']);
 const liveFiles = inServers(['live-keys', 'live-members', 'operations', 'deleted-secrets', 'live-stats', 'progress']);
 const safetyFiles = inServers([
-	...['safe-plans', 'safe-plans-damaged', 'safe-plans-histories', 'safe-plans-unlisted'],
+	...['safe-plans', 'safe-plans-damaged', 'safe-plans-empty', 'safe-plans-histories', 'safe-plans-unlisted'],
 	...['safe-recovery-api-server', 'safe-recovery-damaged', 'safe-recovery-histories', 'safe-recovery-unread'],
 	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
 ]);

@@ -276,6 +276,20 @@ describe('Plans with only a kubeconfig @release', function () {
 		assert.equal(code, 2);
 	});
 
+	/** Gives two keys the same name in the databases of these members. */
+	async function loseKey(...members: number[]) {
+		await etcd.etcdctl(['put', '/stock/1', 'value']);
+		await etcd.etcdctl(['put', '/stock/2', 'value']);
+		for (const member of members) await etcd.corruptMember(member, Buffer.from('/stock/2'), Buffer.from('/stock/1'));
+	}
+
+	it('does not let a majority that has lost a key outvote the member that has it', async () => {
+		await loseKey(0, 1);
+		const { code, stdout, stderr } = await run(['member', 'remove', 'cp-3', '--dry-run']);
+		assert.equal(code, 2, stdout);
+		assert.match(stderr, /There are more keys on cp-3 than on cp-1 and cp-2 \(1 more\).*--from/s);
+	});
+
 	for (const version of ['3.4', '3.5', '3.7'] as const) {
 		it(`runs each command with etcdctl ${version}`, async () => {
 			await deleteEtcdPods(server, etcd);
@@ -289,6 +303,8 @@ describe('Plans with only a kubeconfig @release', function () {
 				assert.match(stderr, /The structure is valid/);
 				assert.deepEqual([...new Set(changes())], ['save', 'compact', 'defrag', 'move-leader', 'disarm']);
 				await etcd.etcdctl(['put', 'writable', 'again']);
+				await loseKey(0);
+				assert.match((await run(['compact', '--dry-run'])).stderr, /more keys on b-\d than on a-\d \(1 more\)/);
 			} finally {
 				await etcd.close();
 			}

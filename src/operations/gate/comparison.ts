@@ -18,7 +18,7 @@ export interface MissingKeys {
 	readonly has: string;
 	readonly lacks: string;
 	readonly count: number;
-	/** The first of them, printable. */
+	/** The first of them, printable. Empty if the keys were only counted. */
 	readonly names: readonly string[];
 }
 

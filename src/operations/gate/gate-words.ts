@@ -35,6 +35,9 @@ function describeKeys({ comparison }: ClusterState, { has, lacks, count, names }
 	const [here, there] = [has, lacks].map(endpoint =>
 		nameSide(comparison?.sides.find(([first]) => first?.endpoint === endpoint) ?? []),
 	);
+	if (names.length === 0) {
+		return t('There are more keys on {0} than on {1} ({2} more).', here ?? '', there ?? '', count);
+	}
 	const shown = count > names.length ? [...names, t('{0} more', count - names.length)] : names;
 	return t(
 		'Keys on {0} that are missing or different on {1} ({2}): {3}.',

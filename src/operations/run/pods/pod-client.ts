@@ -154,10 +154,18 @@ function hashQuery(call: Call<unknown>): Query {
 	};
 }
 
-/** Plans read single keys, mostly without their values. */
+/** Plans read single keys, mostly without their values, or count all keys. */
 function rangeQuery(call: Call<unknown>): Query {
 	const request = new Message(call.request);
-	const args = ['get', request.text(1), `--rev=${request.int(4)}`, `--consistency=${request.bool(7) ? 's' : 'l'}`];
+	const flags = [`--rev=${request.int(4)}`, `--consistency=${request.bool(7) ? 's' : 'l'}`];
+	if (request.bool(9)) {
+		// etcdctl has --count-only only for a format that is not JSON.
+		return {
+			args: ['get', '', '--from-key', '--keys-only', '--limit=1', ...flags],
+			read: answer => answer.number('count'),
+		};
+	}
+	const args = ['get', request.text(1), ...flags];
 	if (request.bool(8)) {
 		return { args: [...args, '--keys-only'], read: () => undefined };
 	}
