@@ -24,7 +24,9 @@ describe('Kubernetes checks with objects from a real API server', function () {
 	const signal = new AbortController().signal;
 
 	before(async () => {
-		server = await startKubeApiServer();
+		// Without these, 1.34 drops fields of devices that 1.36 stores by default.
+		const gates = 'ResourceHealthStatus=true,DRADeviceTaints=true,DRADeviceBindingConditions=true';
+		server = await startKubeApiServer({ flags: [`--feature-gates=${gates}`] });
 		stage = new KubeStage(server);
 		await stage.define(
 			scenes.flatMap(({ silent, faults }) => [...silent, ...faults.map(({ given }) => given)]).flatMap(stagedOf),
