@@ -127,7 +127,7 @@ export async function assertSavedState(name: string, state: SavedState | undefin
 	}
 }
 
-/** Keeps the outputs for `npm test`, if they pass. */
+/** Keeps the outputs for the tests that replay them, if they pass. */
 export async function compareAndSave(name: string, state: SavedState): Promise<void> {
 	await assertSavedState(name, state);
 	saveState(name, state);
