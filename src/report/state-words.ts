@@ -86,14 +86,19 @@ function hasLostSpareVotes(state: ClusterState | undefined): boolean {
 	return state?.tolerates === 0 && state.healthy < state.members;
 }
 
-function describeMembers({ healthy, members, notQueried, tolerates, writes, windowMs }: ClusterState): string[] {
+function describeMembers(state: ClusterState): string[] {
+	const { healthy, members, notQueried, tolerates } = state;
 	return [
 		notQueried === undefined
 			? t('The cluster works: {0} of {1} members are healthy.', healthy, members)
 			: t('The cluster works: {0} of {1} members are healthy, {2} not queried.', healthy, members, notQueried),
 		...(tolerates === undefined ? [] : [describeTolerance(tolerates, healthy < members)]),
-		...(writes === 'none' ? [t('No client wrote in the last {0}.', formatDuration(windowMs))] : []),
+		...describeIdleness(state),
 	];
+}
+
+export function describeIdleness({ writes, windowMs }: ClusterState): string[] {
+	return writes === 'none' ? [t('No client wrote in the last {0}.', formatDuration(windowMs))] : [];
 }
 
 function describeTolerance(failures: number, hasFailed: boolean): string {

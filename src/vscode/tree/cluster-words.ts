@@ -4,6 +4,7 @@ import { ageInMinutes } from '../../base/short-age.ts';
 import { decideAlertLevel } from '../../report/alert-level.ts';
 import type { HealthLevel } from '../../report/health.ts';
 import { describeRecovery, describeStart } from '../../report/page/course-words.ts';
+import { describeIdleness } from '../../report/state-words.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { stateInWords } from '../clusters/state-words.ts';
 
@@ -44,6 +45,12 @@ function describeCourse({ course, health }: ClusterState, now: number): string[]
 		: course.recovery
 			? [describeRecovery(course.recovery, now)]
 			: [];
+}
+
+/** For a tooltip. That no client wrote comes and goes, and each redraw of a cluster can lose a click on the rows below it. */
+export function describeSteadily({ health, shown }: ClusterState): string {
+	const [idleness] = shown?.report.state ? describeIdleness(shown.report.state) : [];
+	return idleness === undefined ? health.sentence : health.sentence.replace(` ${idleness}`, '');
 }
 
 /** What the icon of a cluster shows. `none`: nothing is known. */

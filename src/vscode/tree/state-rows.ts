@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { asOf } from '../ui/time.ts';
-import { healthMark } from './cluster-words.ts';
+import { describeSteadily, healthMark } from './cluster-words.ts';
 import { markIcon } from './item.ts';
 import { noteNode } from './note-node.ts';
 import type { TreeNode } from './tree-node.ts';
@@ -15,8 +15,9 @@ export function healthIcon(state: ClusterState, plain: string): ThemeIcon {
 	return mark === 'busy' || mark === 'none' ? new ThemeIcon(mark === 'busy' ? 'loading~spin' : plain) : markIcon(mark);
 }
 
-export function healthLines({ health, problem }: ClusterState): string[] {
-	const seen = health.at === undefined ? [] : [health.sentence, ...(health.isLive ? [] : [asOf(health.at)])];
+export function healthLines(state: ClusterState): string[] {
+	const { health, problem } = state;
+	const seen = health.at === undefined ? [] : [describeSteadily(state), ...(health.isLive ? [] : [asOf(health.at)])];
 	return problem === undefined ? seen : [problem, ...seen];
 }
 

@@ -10,6 +10,7 @@ import { membersOf } from '../../../../src/vscode/members/member-pods.ts';
 import {
 	areObjectsCurrent,
 	checksInWords,
+	describeSteadily,
 	healthInWords,
 	healthMark,
 } from '../../../../src/vscode/tree/cluster-words.ts';
@@ -117,6 +118,18 @@ describe('The row of a cluster', () => {
 
 	it('counts errors and warnings', () => {
 		assert.match(healthInWords(stateOf(deadLeader, true), now).join(', '), /^2\/3 \w+, \d+ (error|warning)/);
+	});
+
+	it('has the same tooltip whether or not clients write, because a redraw can lose a click on a member', () => {
+		const run = runOf({ key: 'prod', facts: {} });
+		const [idle, busy] = ['none', 'work'].map(writes => {
+			const state = { healthy: 3, members: 3, tolerates: 1, reads: 'work', writes, windowMs: 10_000 };
+			const report = { ...run.report, verdicts: [...run.report.verdicts], state };
+			return clusterStateOf({ ...nothingKnown, diagnosis: { ...run, report }, isLive: true });
+		});
+		assert.match(idle.health.sentence, /No client wrote/);
+		assert.equal(describeSteadily(idle), busy.health.sentence);
+		assert.equal(describeSteadily(busy), busy.health.sentence);
 	});
 
 	it('has one line for all checks', () => {
