@@ -13,6 +13,7 @@ import {
 	showChecks,
 	startWindow,
 	toggleRow,
+	untilAtRest,
 	webviewOf,
 	withoutTimedChecks,
 } from './workbench.ts';
@@ -108,7 +109,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 
 	it('shows the details of a member, and the ways to its endpoint, log and manifest', async () => {
 		const { page } = window;
-		await rowOf(window, /^cp-2/).click();
+		await (await untilAtRest(rowOf(window, /^cp-2/))).click();
 		await page.locator('.editor-instance .view-line', { hasText: prod.member(1).peerUrl }).waitFor();
 		await page.locator('.codelens-decoration a', { hasText: 'Copy Endpoint' }).click();
 		await page.locator('.statusbar', { hasText: 'Copied' }).waitFor();
@@ -151,6 +152,21 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		);
 	});
 
+	it('hides and shows the checks without a redraw of other clusters, in which they would lose a click', async () => {
+		await rowOf(window, /^staging(?!.*diagnosing…)/).waitFor();
+		const other = await untilAtRest(rowOf(window, /^edge-0/));
+		const redraws = await other.evaluateHandle(row => {
+			const seen = { count: 0 };
+			new MutationObserver(() => seen.count++).observe(row, { subtree: true, childList: true });
+			return seen;
+		});
+		for (const state of ['detached', 'visible'] as const) {
+			await showChecks(window);
+			await rowOf(window, /^Checks/).waitFor({ state });
+		}
+		assert.deepEqual(await redraws.jsonValue(), { count: 0 });
+	});
+
 	it('does not ask a collapsed cluster', async () => {
 		await window.runCommand('View: Close All Editors');
 		await toggle(/^prod/);
@@ -172,7 +188,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		assert.equal(await window.page.locator('.sidebar .codicon-pass, .sidebar .codicon-star-full').count(), 0);
 		const before = await statusCalls(prod);
 		const closed = window.page.locator('.sidebar .monaco-list-row', { hasText: /^Not connected$/ });
-		await closed.nth(1).hover();
+		await (await untilAtRest(closed.nth(1))).hover();
 		await closed.nth(1).getByRole('button', { name: 'Connect' }).click();
 		await rowOf(window, /^test-1leader/).waitFor();
 		await awaitPollOfStaging();

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { Locator } from 'playwright-core';
+import { defaultKubernetesVersion } from '../../scripts/setup/kubernetes.mjs';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { clusterApiObjectOf } from '../support/cluster-api-objects.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
@@ -87,6 +88,10 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	const fold = (name: RegExp, wanted: 'open' | 'closed') => foldRow(rowOf(window, name), wanted);
 
+	/** A cluster shows its old rows first. All are redrawn when it is live again, and when its diagnosis ends. */
+	const untilSettled = (name: string) =>
+		rowOf(window, new RegExp(`^${name}(?!.*(connecting…|diagnosing…| ago))`, 's')).waitFor({ timeout: 90_000 });
+
 	const choose = async (row: Locator, action: string) => {
 		await row.waitFor({ timeout: 90_000 });
 		await pointInMenu(window, row, action);
@@ -110,7 +115,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await open(/^denied/);
 		await rowOf(window, /does not have permission to list nodes or pods/).waitFor({ timeout: 60_000 });
 		await open(/^healthy/);
-		await rowOf(window, /healthy.*v1\.36/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, new RegExp(`healthy.*v${defaultKubernetesVersion}`, 's')).waitFor({ timeout: 60_000 });
 		await rowOf(window, /^Nodes2\/2/).waitFor({ timeout: 60_000 });
 		await fold(/^Control plane2\/2/, 'open');
 		await rowOf(window, /^apiserver.*cp-1/).waitFor();
@@ -164,6 +169,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await awaitWatches(0);
 		await fold(/^healthy/, 'open');
 		await awaitWatches(1);
+		await untilSettled('healthy');
 	});
 
 	it('saves the client certificate for etcd', async function () {
@@ -217,8 +223,10 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		this.timeout(120_000);
 		await fold(/^healthy/, 'closed');
 		await open(/^viewer/);
-		await rowOf(window, /viewer.*v1\.36/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, new RegExp(`viewer.*v${defaultKubernetesVersion}`, 's')).waitFor({ timeout: 60_000 });
 		await choose(rowOf(window, /^viewer/), 'Diagnose Kubernetes Cluster');
+		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
+		await untilSettled('viewer');
 		await choose(rowOf(window, /^Checks.*unknown/), 'Copy Missing RBAC Role');
 		await notification(window, 'The role was copied.');
 	});
@@ -236,12 +244,14 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		// More checks can run now.
 		await rowOf(window, unknown).waitFor({ state: 'detached', timeout: 60_000 });
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 60_000 });
+		await untilSettled('viewer');
 	});
 
 	it('asks before it creates a client certificate for the etcd of a workload cluster', async function () {
 		this.timeout(240_000);
 		await fold(/^viewer/, 'closed');
 		await fold(/^healthy/, 'open');
+		await untilSettled('healthy');
 		await fold(/^Cluster API/, 'open');
 		const countClusters = () => rowOf(window, /^healthy/).getAttribute('aria-setsize');
 		const before = await countClusters();
@@ -257,6 +267,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('client-certificate');
 		await dialog.getByRole('button', { name: 'Create Certificate and Diagnose' }).click();
 		await rowOf(window, /^Checks/).waitFor({ timeout: 90_000 });
+		await untilSettled('fleet/prod');
 		await fold(/^etcd\d/, 'open');
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
 	});
@@ -299,8 +310,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await openView(window);
 		await fold(/^fleet\/prod/, 'closed');
 		await fold(/^healthy/, 'open');
-		// Its old rows are shown first, and are redrawn when it is live again.
-		await rowOf(window, /^healthy(?!.*(connecting…| ago))/s).waitFor({ timeout: 60_000 });
+		await untilSettled('healthy');
 		await fold(/^Nodes/, 'open');
 		await rowOf(window, /^cp-1.*control-plane/).waitFor();
 		await cluster?.stop();

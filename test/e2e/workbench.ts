@@ -100,15 +100,24 @@ export function rowOf({ page }: BrowserWindow, text: string | RegExp): Locator {
 	return page.locator('.sidebar .monaco-list-row', { hasText: text }).first();
 }
 
-/** Waits for a row, and until the rows of the side bar have stopped changing: a cluster that connects adds its sections one by one. */
+/**
+ * Waits for a row, and until the side bar has drawn no row for a moment, and waits for none. VS Code forgets the rows below one that
+ * it redraws until it has them again, also if they look the same. In that time it drops their expansion and the row of a menu's command.
+ */
 export async function untilAtRest(row: Locator): Promise<Locator> {
 	await row.waitFor({ timeout: 60_000 });
-	const rows = row.page().locator('.sidebar .monaco-list-row');
-	for (let before: string | undefined; ; await row.page().waitForTimeout(500)) {
-		const now = (await rows.allTextContents()).join('\n');
-		if (now === before) return row;
-		before = now;
-	}
+	const sideBar = row.page().locator('.part.sidebar');
+	await sideBar.evaluate(async element => {
+		let isBusy = true;
+		const observer = new MutationObserver(() => (isBusy = true));
+		observer.observe(element, { subtree: true, childList: true, characterData: true });
+		while (isBusy || element.querySelector('.pane .monaco-progress-container.active')) {
+			isBusy = false;
+			await new Promise(resolve => setTimeout(resolve, 500));
+		}
+		observer.disconnect();
+	});
+	return row;
 }
 
 export async function toggleRow(row: Locator): Promise<void> {

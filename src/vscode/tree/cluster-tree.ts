@@ -41,7 +41,7 @@ export class ClusterTree extends Tree {
 		const { clusters, kubernetes, openKeys } = this.#app;
 		this.#view = view;
 		this.#open.setVisible(view.visible);
-		const timer = setInterval(() => this.#rows.forEach(({ key }) => this.#update(key)), ageTickMs);
+		const timer = setInterval(() => this.updateClusters(), ageTickMs);
 		return Disposable.from(
 			view,
 			clusters.onDidChange(key => this.#changed(key)),
@@ -77,6 +77,11 @@ export class ClusterTree extends Tree {
 		this.#next = next;
 		this.#isOutdated = false;
 		void next.then(() => this.#next === next && super.refresh());
+	}
+
+	/** Redraws only the rows that look different, so that the others still take a click. */
+	updateClusters(): void {
+		this.#rows.forEach(({ key }) => this.#update(key));
 	}
 
 	/** Selects the row at the end of this path of IDs below a cluster, or the last one that is found. */
@@ -140,7 +145,7 @@ export class ClusterTree extends Tree {
 		if (this.#isOutdated) {
 			return this.refresh();
 		}
-		this.#rows.forEach(({ key }) => this.#update(key));
+		this.updateClusters();
 		// No event reports the files of a cluster that appear in the workspace.
 		if (this.#shown && (await this.#list()).look !== (await this.#shown).look) {
 			this.refresh();
