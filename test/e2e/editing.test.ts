@@ -146,31 +146,4 @@ describe('A window with etcd and kubeadm files', function () {
 		const text = await page.locator('.view-lines').first().innerText();
 		assert.match(text.replaceAll('\u00a0', ' '), /- --quota-backend-bytes=/);
 	});
-
-	it('offers a skeleton in an untitled editor, and completes a flag with its value', async () => {
-		const { page } = window;
-		const accept = async (text: string) => {
-			await page
-				.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: text })
-				.waitFor({ timeout: 60_000 });
-			await window.screenshot(`suggest-${text}`);
-			await page.keyboard.press('Enter');
-		};
-		await window.runCommand('File: New Untitled Text File');
-		await page.locator('.tab.active', { hasText: 'Untitled' }).waitFor();
-		await page.keyboard.press('Control+Space');
-		await accept('ClusterConfiguration');
-		await page.locator('.view-line', { hasText: 'kubernetesVersion: v1.36.0' }).waitFor();
-		await page.keyboard.press('Escape');
-		await page.keyboard.press('Control+End');
-		await page.keyboard.insertText('etcd: { local: { extraArgs: [{ name: heartbeat-i }] } }');
-		for (let left = ' }] } }'.length; left > 0; left--) await page.keyboard.press('ArrowLeft');
-		await page.keyboard.press('Control+Space');
-		await accept('heartbeat-interval');
-		await page.locator('.view-line', { hasText: 'heartbeat-interval, value: "100"' }).waitFor();
-		await page.keyboard.type('500');
-		await page.locator('.view-line', { hasText: 'election timeout 1000 ms = 2 × heartbeat' }).waitFor();
-		await page.locator('.squiggly-error').first().waitFor();
-		await window.screenshot('skeleton');
-	});
 });

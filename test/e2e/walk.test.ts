@@ -14,6 +14,7 @@ import {
 	openView,
 	rowOf,
 	startWindow,
+	untilAtRest,
 	waitForLens,
 	webviewOf,
 	widenSideBar,
@@ -28,13 +29,14 @@ const plain = {
 	'window.title': '${rootName}',
 };
 
-describe('A window with a faulty cluster', () => {
+/** The walk of CI through the side bar, "Diagnose etcd" and the markers of an editor. It is one file, so that VS Code starts once. */
+describe('A window with a faulty cluster', function () {
+	this.timeout(180_000);
 	let dir: string;
 	let cluster: Cluster | undefined;
 	let window: BrowserWindow;
 
-	before(async function () {
-		this.timeout(120_000);
+	before(async () => {
 		dir = makeTempDir('e2e');
 		const workspace = join(dir, 'demo-cluster');
 		cluster = await startDemoCluster();
@@ -67,9 +69,7 @@ describe('A window with a faulty cluster', () => {
 		await window.screenshot('clusters-before');
 	});
 
-	it('shows members, findings and the page after "Diagnose etcd"', async function () {
-		// The first diagnosis loads the rules and the first page of the window, beside the other suites.
-		this.timeout(150_000);
+	it('shows members, findings and the page after "Diagnose etcd"', async () => {
 		await window.runCommand('Quorum: Diagnose etcd');
 		await webviewOf(window).locator('header', { hasText: 'diagnosed at' }).waitFor({ timeout: 90_000 });
 		await window.screenshot('diagnosed');
@@ -172,5 +172,54 @@ describe('A window with a faulty cluster', () => {
 		await notification(window, /Changed: manifests.etcd-cp-2\.yaml\. /);
 		await until(() => changed().length > 1, 'the saved file');
 		assert.deepEqual(changed(), ['etcd-cp-1.yaml', 'etcd-cp-2.yaml']);
+	});
+
+	it('shows the details of a member at a click, and that it has stopped without a refresh', async () => {
+		const learner = cluster?.members.find(({ name }) => name === 'cp-3');
+		assert.ok(learner);
+		await (await untilAtRest(rowOf(window, /^cp-3/))).click();
+		await window.page.locator('.editor-instance .view-line', { hasText: learner.peerUrl }).waitFor();
+		await learner.kill();
+		await rowOf(window, /^cp-3.*no response/).waitFor();
+	});
+
+	it('offers a skeleton in an untitled editor, and completes a flag with its value', async () => {
+		const { page } = window;
+		const accept = async (text: string) => {
+			await page
+				.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: text })
+				.waitFor({ timeout: 60_000 });
+			await window.screenshot(`suggest-${text}`);
+			await page.keyboard.press('Enter');
+		};
+		await window.runCommand('View: Close All Editors');
+		await window.runCommand('File: New Untitled Text File');
+		await page.locator('.tab.active', { hasText: 'Untitled' }).waitFor();
+		await page.keyboard.press('Control+Space');
+		await accept('ClusterConfiguration');
+		await page.locator('.view-line', { hasText: 'kubernetesVersion: v1.36.0' }).waitFor();
+		await page.keyboard.press('Escape');
+		await page.keyboard.press('Control+End');
+		await page.keyboard.insertText('etcd: { local: { extraArgs: [{ name: heartbeat-i }] } }');
+		for (let left = ' }] } }'.length; left > 0; left--) await page.keyboard.press('ArrowLeft');
+		await page.keyboard.press('Control+Space');
+		await accept('heartbeat-interval');
+		await page.locator('.view-line', { hasText: 'heartbeat-interval, value: "100"' }).waitFor();
+		await page.keyboard.type('500');
+		await page.locator('.view-line', { hasText: 'election timeout 1000 ms = 2 × heartbeat' }).waitFor();
+		await page.locator('.squiggly-error').first().waitFor();
+		await window.screenshot('skeleton');
+	});
+
+	it('says what is wrong at the marker of that kubeadm config, and removes it with the mistake', async () => {
+		const { page } = window;
+		await page.keyboard.press('Escape');
+		await window.runCommand('Go to Next Problem (Error, Warning, Info)');
+		await page.locator('.marker-widget', { hasText: /election.timeout/i }).waitFor();
+		await page.keyboard.press('Escape');
+		await page.locator('.view-line').getByText('500').first().dblclick();
+		await page.keyboard.type('100');
+		await page.locator('.view-line', { hasText: 'election timeout 1000 ms = 10 × heartbeat' }).waitFor();
+		await page.locator('.squiggly-error').first().waitFor({ state: 'detached' });
 	});
 });
