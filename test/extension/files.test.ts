@@ -11,6 +11,7 @@ import {
 	type TextDocument,
 } from 'vscode';
 import { fixAll } from './fix-all.ts';
+import { eventually } from './window.ts';
 
 const broken = [
 	'apiVersion: kubeadm.k8s.io/v1beta4',
@@ -25,17 +26,6 @@ const broken = [
 	'',
 ].join('\n');
 
-async function until<T>(what: string, look: () => T | undefined): Promise<T> {
-	for (const deadline = Date.now() + 20_000; Date.now() < deadline;) {
-		const found = look();
-		if (found !== undefined) {
-			return found;
-		}
-		await new Promise(resolve => setTimeout(resolve, 20));
-	}
-	throw new Error(`Timed out waiting for ${what}.`);
-}
-
 function ours(document: TextDocument) {
 	return languages.getDiagnostics(document.uri).filter(({ source }) => source === 'Quorum');
 }
@@ -43,7 +33,7 @@ function ours(document: TextDocument) {
 describe('An edited file', () => {
 	it('has problems at the wrong words, until all are fixed', async () => {
 		const document = await workspace.openTextDocument({ language: 'yaml', content: broken });
-		const shown = await until('problems', () => (ours(document).length === 2 ? ours(document) : undefined));
+		const shown = await eventually('problems', () => (ours(document).length === 2 ? ours(document) : undefined));
 		assert.deepEqual(shown.map(({ range }) => document.getText(range)).sort(), [
 			'10.244.0.0/16, fd00::/56',
 			'extraArgs',
@@ -56,14 +46,14 @@ describe('An edited file', () => {
 
 		assert.ok(await fixAll(document));
 		assert.match(document.getText(), /- name: quota-backend-bytes\n {8}value: "8589934592" # 8 GiB/);
-		await until('no problem', () => (ours(document).length === 0 ? true : undefined));
+		await eventually('no problem', () => (ours(document).length === 0 ? true : undefined));
 	});
 
 	it('can be fixed directly after a change, as when it is saved', async () => {
 		const document = await workspace.openTextDocument({ language: 'yaml', content: broken });
 		const start = new Range(0, 0, 0, 0);
 		const edit = new WorkspaceEdit();
-		await until('problems', () => ours(document)[0]);
+		await eventually('problems', () => ours(document)[0]);
 		edit.replace(document.uri, start, '# changed\n');
 		await workspace.applyEdit(edit);
 		assert.ok(await fixAll(document));
@@ -76,7 +66,7 @@ describe('An edited file', () => {
 			'- { name: experimental-compaction-batch-limit, value: "500" }',
 		);
 		const document = await workspace.openTextDocument({ language: 'yaml', content });
-		const { range } = await until('the tag', () =>
+		const { range } = await eventually('the tag', () =>
 			ours(document).find(({ tags }) => tags?.includes(DiagnosticTag.Deprecated)),
 		);
 		assert.match(document.getText(range), /^experimental-/);
@@ -85,7 +75,7 @@ describe('An edited file', () => {
 	it('is detected by its content, also as a systemd unit, environment file, or JSON', async () => {
 		const firstProblemIn = async (language: string, content: string) => {
 			const document = await workspace.openTextDocument({ language, content });
-			const [first] = await until(`problems in ${language}`, () =>
+			const [first] = await eventually(`problems in ${language}`, () =>
 				ours(document).length > 0 ? ours(document) : undefined,
 			);
 			return first ? document.getText(first.range) : '';

@@ -36,7 +36,7 @@ describe('An error in the manifest of a member that is down', () => {
 			cwd: workspaceUri('.').fsPath,
 			env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
 			encoding: 'utf8',
-			timeout: 30_000,
+			timeout: 120_000,
 		});
 		expected = firstCause(JSON.parse(stdout));
 	});

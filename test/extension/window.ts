@@ -37,9 +37,9 @@ export function diagnosticsOf(uri: Uri, check: string): Diagnostic[] {
 	return languages.getDiagnostics(uri).filter(each => codeOf(each) === check);
 }
 
-/** Waits for an asynchronous result of VS Code. */
+/** Waits for an asynchronous result of VS Code. The limit only names what never came: a stalled machine must not reach it. */
 export async function eventually<T>(what: string, look: () => T | undefined | Promise<T | undefined>): Promise<T> {
-	for (const deadline = Date.now() + 30_000; Date.now() < deadline; await pause(50)) {
+	for (const deadline = Date.now() + 120_000; Date.now() < deadline; await pause(20)) {
 		const found = await look();
 		if (found !== undefined) {
 			return found;

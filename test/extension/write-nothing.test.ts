@@ -7,7 +7,7 @@ import { calls } from '../../src/etcd/client/calls.ts';
 import { livePaths } from '../../src/etcd/client/live-paths.ts';
 import { recordRpcs, type RpcRecorder } from '../support/rpc-recorder.ts';
 import { removeTempDir } from '../support/temp-dir.ts';
-import { activate, diagnose, extensionId, pause, scene } from './window.ts';
+import { activate, diagnose, eventually, extensionId, pause, scene } from './window.ts';
 
 const name = 'recorded';
 /** Answers for input boxes; the first valid one is used. */
@@ -47,15 +47,8 @@ describe('With a locked connection,', function () {
 		writeFileSync(file, JSON.stringify([...others, own]));
 	}
 
-	async function linkOf(label: string): Promise<string> {
-		for (const deadline = Date.now() + 30_000; ; await pause(50)) {
-			const link = questions.find(each => each.label === label);
-			if (link) {
-				return link.token;
-			}
-			assert.ok(Date.now() < deadline, `No plan has the button ${label}.`);
-		}
-	}
+	const linkOf = (label: string) =>
+		eventually(`a plan with the button ${label}`, () => questions.find(each => each.label === label)?.token);
 
 	const answer = (token: unknown) => commands.executeCommand('quorum.answerPlan', token);
 
@@ -64,7 +57,8 @@ describe('With a locked connection,', function () {
 		let isOver = false;
 		const node = { key: `user:${name}`, memberId };
 		const ended = Promise.resolve(commands.executeCommand(command, node)).finally(() => (isOver = true));
-		for (await pause(50); !isOver; await Promise.race([ended, pause(300)])) {
+		const wait = () => Promise.race([ended, pause(50)]);
+		for (await wait(); !isOver; await wait()) {
 			await commands.executeCommand('workbench.action.closeQuickOpen');
 			if (isAsking) {
 				isAsking = false;

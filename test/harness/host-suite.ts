@@ -17,7 +17,7 @@ const entry = (files: readonly string[]): string => `
 import { renameSync, writeFileSync } from 'node:fs';
 import Mocha from 'mocha';
 export async function run() {
-	const mocha = new Mocha({ ui: 'bdd', timeout: 60_000, reporter: class {} });
+	const mocha = new Mocha({ ui: 'bdd', timeout: 300_000, reporter: class {} });
 	const tests = [];
 	const record = (test, state, error) => tests.push({
 		title: test.fullTitle(), state, ms: test.duration ?? 0, ...(error && { error: error.stack ?? String(error) }),
