@@ -217,9 +217,11 @@ describe('A window with a faulty cluster', function () {
 		await window.runCommand('Go to Next Problem (Error, Warning, Info)');
 		await page.locator('.marker-widget', { hasText: /election.timeout/i }).waitFor();
 		await page.keyboard.press('Escape');
-		await page.locator('.view-line').getByText('500').first().dblclick();
+		await page.keyboard.press('Control+End');
+		for (let left = '" }] } }'.length; left > 0; left--) await page.keyboard.press('ArrowLeft');
+		await page.keyboard.press('Control+Shift+ArrowLeft');
 		await page.keyboard.type('100');
-		await page.locator('.view-line', { hasText: 'election timeout 1000 ms = 10 × heartbeat' }).waitFor();
+		await page.locator('.view-line', { hasText: 'heartbeat-interval, value: "100"' }).waitFor();
 		await page.locator('.squiggly-error').first().waitFor({ state: 'detached' });
 	});
 });
