@@ -45,7 +45,7 @@ const results = await runJobs(jobs, { dir, lanes, retried, print: console.log })
 
 // Before a release, files run more tests than their recorded times include.
 const { lines, total, failed } = summarize(selected, results, size === 'release' ? { strict: true } : { times });
-if (recordsTimes && !failed) writeTimes(withMeasured(times, results));
+if (recordsTimes) writeTimes(withMeasured(times, results));
 console.log(`\n${lines.join('\n')}\nTotal: ${seconds(since)}`);
 for (const [name, { command, content }] of Object.entries(sizes)) {
 	if (name !== size && !selected.some(suite => suite.size === name)) console.log(`\`${command}\` adds ${content}.`);

@@ -109,7 +109,7 @@ export async function untilAtRest(row: Locator): Promise<Locator> {
 	const sideBar = row.page().locator('.part.sidebar');
 	await sideBar.evaluate(async element => {
 		let isBusy = true;
-		const observer = new MutationObserver(() => (isBusy = true));
+		const observer = new element.ownerDocument.defaultView.MutationObserver(() => (isBusy = true));
 		observer.observe(element, { subtree: true, childList: true, characterData: true });
 		while (isBusy || element.querySelector('.pane .monaco-progress-container.active')) {
 			isBusy = false;
