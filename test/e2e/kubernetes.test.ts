@@ -183,6 +183,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 			await window.page.keyboard.press('Enter');
 		}
 		await notification(window, 'Quorum uses these certificates for the etcd of');
+		// The next poll asks etcd with them, and redraws the cluster.
+		await rowOf(window, /^cp-1.*leader/).waitFor({ timeout: 60_000 });
 	});
 
 	it('groups and filters events', async function () {
