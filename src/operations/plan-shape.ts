@@ -24,6 +24,24 @@ const premise = v.object({
 	early: v.exactOptional(v.picklist(['never', 'on-resume'])),
 });
 
+/** Takes back the action of a step: when its plan stops before the change is kept, or later, for Undo. */
+export type PutBack = Infer<typeof putBack>;
+const putBack = v.object({
+	title: text,
+	/** Safe to repeat, also if the step did only a part of its action. It leaves alone what someone else has changed since. */
+	action: actionShape,
+	command: text,
+	/** Only for Undo, such as that the quorum tolerates the restart. */
+	precheck: v.exactOptional(conditionShape),
+	/** Waits until what worked before the step works again. */
+	postcheck: v.exactOptional(conditionShape),
+	timeoutMs: number,
+});
+
+/** A file or an object before and after a plan, with placeholders for secrets. */
+export type FileDiff = Infer<typeof fileDiff>;
+const fileDiff = v.object({ name: text, before: text, after: text });
+
 export type Step = Infer<typeof step>;
 const step = v.object({
 	/** Unique within the plan. */
@@ -47,6 +65,7 @@ const step = v.object({
 	leaves: v.exactOptional(conditionShape),
 	/** How to undo the step, with the command if there is one. */
 	undo: v.exactOptional(text),
+	putBack: v.exactOptional(putBack),
 	/** Whether the action can be repeated safely if it is unknown whether it completed. */
 	canRepeat: flag,
 	/** Time limit of the action, and again of the postcheck. */
@@ -98,6 +117,7 @@ export const planShape = v.object({
 	createdAt: moment,
 	/** Shown before approval: benefits, effect on the quorum, consequences. */
 	notes: texts,
+	diffs: v.exactOptional(v.array(fileDiff)),
 	steps: v.array(step),
 	/** What data could be lost; empty if none. */
 	losses: texts,

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { flag, text, texts, type Infer } from '../../base/schema.ts';
+import { changeShape } from '../changes/change.ts';
 import { repairs } from '../repair.ts';
 
 /**
@@ -63,6 +64,10 @@ const stepBase = v.object({
 	isProof: v.optional(v.literal(true)),
 	repair: v.optional(v.picklist(repairs)),
 	results: v.optional(v.array(result)),
+	/** What the step changes, if a plan can do it. */
+	changes: v.optional(v.array(changeShape)),
+	/** The plan for the changes of the steps before it also does this, such as a restart or a wait. */
+	isPartOfChange: v.optional(v.literal(true)),
 });
 
 const step = v.object({
