@@ -11,10 +11,11 @@ import type { Step } from '../../model/action.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { needsOf } from '../analysis/condition.ts';
 import { locateOn } from '../analysis/locate.ts';
-import { filesOf, placeIn, placeOfFlag, type Machine, type Place } from '../analysis/machine.ts';
+import { placeIn, placeOfFlag, type Machine, type Place } from '../analysis/machine.ts';
 import { identifyReason } from '../analysis/same-reason.ts';
 import { byHand, readLog, startAgain } from '../analysis/steps.ts';
 import { installationOfHost } from '../../procedures/find-installation.ts';
+import { changeOwner } from './explain-access.ts';
 import { componentFails, type Reason } from './explanation.ts';
 import { findRecipe } from '../../procedures/proof.ts';
 
@@ -91,33 +92,6 @@ function explainProxy(reason: LogReason, one: HostComponent, machine: Machine): 
 		location: locateOn(machine, place),
 		steps: [byHand(machine, fix), ...startAgain(one, machine)],
 	};
-}
-
-/** For a unit that names its user, and may not use a file or its data directory. */
-function changeOwner({ id, path }: LogReason, one: HostComponent, machine: Machine): Step[] {
-	const units = filesOf(one, machine.state).filter(({ use }) => use === 'unit');
-	const user = [
-		...units
-			.map(({ text }) => text)
-			.join('\n')
-			.matchAll(/^User=([\w.-]*)/gm),
-	].at(-1)?.[1];
-	const data = one.component === 'etcd' ? machine.state.etcdData?.path : undefined;
-	const isData = data !== undefined && (id === 'etcd-data-permission' || path?.startsWith(`${data}/`) === true);
-	const target = isData ? data : path;
-	if (!/(?:^etcd-data-|\/)permission$/.test(id) || !user || user === 'root' || !target?.startsWith('/')) {
-		return [];
-	}
-	const text = t(
-		'If {0} belongs to another user, and only {1} uses it, give it to the user {2}.',
-		target,
-		one.component,
-		user,
-	);
-	return [
-		byHand(machine, t('Show the owners and permissions along the path.'), ['namei', '-l', target]),
-		byHand(machine, text, ['chown', ...(isData ? ['-R', '-H'] : []), user, target]),
-	];
 }
 
 /** What a file has to say for these errors, which name no setting. */
