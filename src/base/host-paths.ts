@@ -14,6 +14,11 @@ export function folderOf(path: string): string {
 	return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 
+/** The path that a file has after it was moved into the folder. */
+export function pathIn(folder: string, file: string): string {
+	return absolutePath(file.slice(file.lastIndexOf('/') + 1), folder);
+}
+
 /** Whether a path is the folder or below it. */
 export function isInside(path: string, folder: string): boolean {
 	return folder === '/' || `${path}/`.startsWith(`${folder}/`);

@@ -46,11 +46,19 @@ openssl req -in $d/request -noout -subject -nameopt RFC2253 | grep -qxF -e "subj
 printf "keyUsage=critical,digitalSignature\\nextendedKeyUsage=clientAuth\\nbasicConstraints=critical,CA:FALSE\\n" >$d/usage
 openssl x509 -req -in $d/request -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -set_serial 0x$(openssl rand -hex 16) -days 365 -extfile $d/usage`;
 
+/** The kubelet renews only the certificate in the file `$now`, and not one that is embedded in its kubeconfig. */
+const useCurrentFile = `sed -i -E "s#(client-certificate|client-key)-data:.*#\\1: $now#" /etc/kubernetes/kubelet.conf`;
+
+/** `$1`: a new file. Makes the certificate and key that are embedded in kubelet.conf the kubelet's current ones. The old file stays. */
+export const moveKubeletCertificate = `set -e; umask 077; now=${kubeletCertificate}; mkdir -p "\${now%/*}"
+for n in certificate key; do sed -n "s/^ *client-$n-data: *//p" /etc/kubernetes/kubelet.conf | base64 -d; done >"$1"; grep -q "PRIVATE KEY" "$1"
+[ -L $now ] || [ ! -e $now ] || cp -p $now $now.old; ln -sf "$1" $now; ${useCurrentFile}`;
+
 /** Makes the certificate on standard input the kubelet's current one, as a rotation does. The old file stays. */
 export const installForKubelet = `set -e; umask 077; now=${kubeletCertificate}; new=\${now%current.pem}$(date +%F-%H-%M-%S).pem
 certificate=$(openssl x509); [ "$(echo "$certificate" | openssl x509 -noout -pubkey)" = "$(openssl pkey -in $now -pubout)" ]
 { echo "$certificate"; openssl pkey -in $now; } >$new.part; mv $new.part $new; [ -L $now ] || mv $now $now.expired; ln -sf $new $now
-sed -i -E "s#(client-certificate|client-key)-data:.*#\\1: $now#" /etc/kubernetes/kubelet.conf; systemctl restart kubelet`;
+${useCurrentFile}; systemctl restart kubelet`;
 
 /** `$1`: the node's name. For a node that has the key of the CA. */
 export const renewKubelet = `${requestForKubelet} | (${signForKubelet}) | (${installForKubelet})`;
