@@ -10,5 +10,5 @@ export function isMaskedByCollector(value: string): boolean {
 
 /** Such a value shows only that there is one. */
 export function isMasked(value = ''): boolean {
-	return value.includes('__removed') || value.includes(removed.slice(0, -1)) || isMaskedByCollector(value);
+	return /__removed|__secret_/.test(value) || value.includes(removed.slice(0, -1)) || isMaskedByCollector(value);
 }

@@ -2,7 +2,7 @@ import { startsReason } from './secret-forms/ordinary-words.ts';
 import { withoutRandomWords } from './random-words.ts';
 import { dataHeader, withoutQuotedData } from './secret-forms/secret-data.ts';
 import { withoutPasswordOptions } from './shell/password-options.ts';
-import { withoutArguments } from './shell/quoted-arguments.ts';
+import { withoutArguments, withoutQueries } from './shell/quoted-arguments.ts';
 import { withoutStatedSecrets } from './secret-forms/stated-secrets.ts';
 import { endOf, replaceSpans, valueAt, withFurtherWords, type Span } from './secret-forms/value-span.ts';
 import { withoutVendorTokens } from './vendor-tokens.ts';
@@ -93,7 +93,7 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	[/((?:"auth\\{0,7}":|\bauth ?=) ?\\{0,7}["'])[\w+/=]{8,}/g, `$1${removed}`],
 	// Each cookie of the header can be the session.
 	[/(\bcookie: )[^\r\n"\\]+/gi, `$1${removed}`],
-	[/\bBearer\s+[\w.~+/=-]{8,}/gi, `Bearer ${removed}`],
+	[/(\bBearer\s+)[\w.~+/=-]{8,}/gi, `$1${removed}`],
 	// JSON in base64: a JWT, or a pull secret.
 	[/\beyJ(?:[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*|[\w+/=-]{20,})/g, removed],
 ];
@@ -124,12 +124,17 @@ export function withoutKnownSecrets(text: string, known: Iterable<string> = []):
 	if (!suspicious.test(plain)) {
 		return withoutVendorTokens(withoutPasswordOptions(plain, removed), removed);
 	}
-	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), plain);
-	return removers.reduce((each, remove) => remove(each, removed), rest);
+	return withoutForms(plain, withoutArguments);
 }
 
-const removers: readonly ((text: string, mask: string) => string)[] = [
-	withoutArguments,
+type Remover = (text: string, mask: string) => string;
+
+function withoutForms(text: string, first: Remover): string {
+	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), text);
+	return [first, ...removers].reduce((each, remove) => remove(each, removed), rest);
+}
+
+const removers: readonly Remover[] = [
 	withoutPasswordOptions,
 	withoutRejectedSecrets,
 	withoutQuotedData,
@@ -157,8 +162,17 @@ function withoutRejectedSecrets(text: string): string {
 
 /** `withoutKnownSecrets` for a value that a user can copy and write back: a login also leaves a placeholder. */
 export function withoutSecretsInValue(text: string): string {
-	const marked = withoutKnownSecrets(text.replace(loginOfUrl, `$1${removed}`));
-	return marked.replaceAll(`://${removed}`, `://${removed}@`);
+	return markingLogins(text, withoutKnownSecrets);
+}
+
+/** For a file that a user edits: arguments and variables stay, unless their name or form shows a secret. */
+export function withoutSecretsInFile(text: string): string {
+	const rest = markingLogins(text, marked => withoutForms(marked, withoutQueries));
+	return withoutRandomWords(rest, removed);
+}
+
+function markingLogins(text: string, clean: (text: string) => string): string {
+	return clean(text.replace(loginOfUrl, `$1${removed}`)).replaceAll(`://${removed}`, `://${removed}@`);
 }
 
 /** A private key of 8192 bits has 100 lines. */

@@ -1,3 +1,4 @@
+import { shortHash } from '../base/short-hash.ts';
 import type { Facts } from './facts.ts';
 import { clusterIdOf, knownMembers, type MemberSummary } from './members.ts';
 import { answersOf } from './reply.ts';
@@ -61,8 +62,7 @@ export function isOfCluster(data: ClusterIdentity, takenAt: number, seen: SeenCl
 	});
 }
 
-/** Stands for an endpoint in recordings, which are shared and must not list the addresses of other clusters. FNV-1a. */
+/** Stands for an endpoint in recordings, which are shared and must not list the addresses of other clusters. */
 export function endpointTag(url: string): number {
-	const bytes = new TextEncoder().encode(url.toLowerCase().replace(/(?<!\/)\/+$/, ''));
-	return bytes.reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
+	return shortHash(url.toLowerCase().replace(/(?<!\/)\/+$/, ''));
 }

@@ -118,6 +118,59 @@ export const secretKinds: Readonly<Record<string, readonly SecretForm[]>> = {
 	],
 };
 
+/** By the path of a file of a node: parts of its text. */
+export const secretsInFiles: Readonly<Record<string, readonly SecretForm[]>> = {
+	'/etc/kubernetes/manifests/etcd.yaml': [
+		['command:\n- etcd\n- --initial-cluster-token=§\n- --name=cp-1'],
+		['command:\n- etcd\n- --discovery-password=§\n- --name=cp-1', "a'zq9;b=zq9 zq9"],
+		['command:\n- etcd\n- --initial-cluster-token\n- §\n- --name=cp-1'],
+		['command: ["sh", "-c", "etcd --initial-cluster-token=§ --name=cp-1"]'],
+		['args: ["--name=cp-1", "--initial-cluster-token=§", "--data-dir=/var/lib/etcd"]'],
+		['env:\n- name: DB_PASSWORD\n  value: §\n- name: GOGC\n  value: "50"', phrase],
+		['env:\n- value: "§"\n  name: API_TOKEN', 'a\\"zq9 # zq9'],
+		['env:\n- { name: AWS_SECRET_ACCESS_KEY, value: § }'],
+		['env:\n- name: HTTPS_PROXY\n  value: http://§@proxy.example:3128', 'app:a/zq9'],
+		['env:\n- name: KEY\n  value: |\n    §\n- name: GOGC', '-----BEGIN zq9----- zq9 -----END zq9-----'],
+		['env:\n- name: DB_PASSWORD\n  value: |-\n    §\n    §\n- name: GOGC'],
+		['httpHeaders:\n- name: Authorization\n  value: §', 'Basic zq9'],
+		['httpGet:\n  path: /livez?key=§&verbose'],
+		['# - --initial-cluster-token=§\nname: etcd # the password is §'],
+	],
+	'/var/lib/kubelet/config.json': [
+		['{ "env": [{ "name": "DB_PASSWORD", "value": "§" }, { "name": "GOGC", "value": "50" }] }', phrase],
+	],
+	'/etc/rancher/k3s/config.yaml': [
+		['token: §\nnode-name: s1', 'K10ab::server:zq9'],
+		["agent-token: '§'\nnode-name: s1", "it''s zq9"],
+		['token: "§\n  §"\nnode-name: s1'],
+		['datastore-endpoint: mysql://§@tcp(db:3306)/k3s', 'app:zq9'],
+		['etcd-s3-secret-key: §\netcd-s3-bucket: backups'],
+		['token: §\nnode-name: [s1'],
+	],
+	'/etc/systemd/system/etcd.service': [
+		['ExecStart=/usr/bin/etcd \\\n  --initial-cluster-token § \\\n  --name cp-1'],
+		['ExecStart=/usr/bin/etcd --initial-cluster-token=§ --name=cp-1 --discovery-password=§'],
+		['Environment="API_TOKEN=§" "GOGC=50"', phrase],
+		['Environment=ETCD_INITIAL_CLUSTER_TOKEN=§ GOGC=50'],
+		['ExecStartPost=/usr/bin/etcdctl --user root:§ endpoint health'],
+		['ExecStartPost=/usr/bin/curl -H "X-Key: bearer  §" http://monitor', 'zq9zq9zq9'],
+		['; password=§'],
+	],
+	'/etc/default/etcd': [
+		['ETCD_INITIAL_CLUSTER_TOKEN=§\nETCD_NAME=cp-1', "a'zq9;b=zq9"],
+		['export ETCD_INITIAL_CLUSTER_TOKEN="§"\nETCD_NAME=cp-1', phrase],
+		['API_TOKEN="§\n§"\nETCD_NAME=cp-1'],
+		['ETCD_DISCOVERY=§', 'https://discovery.example/zq9'],
+		['DAEMON_ARGS="--initial-cluster-token=§ --name=cp-1"'],
+		['#ETCDCTL_USER=§', 'root:zq9'],
+	],
+	'/etc/containerd/config.toml': [
+		['[auth]\n  username = "app"\n  password = "§"', phrase],
+		['identitytoken = """\n§\n§\n"""\nroot = "/var/lib/containerd"'],
+		['auth = "§"', 'azq9azq9'],
+	],
+};
+
 export function plant([text, secret = plainSecret]: SecretForm): string {
 	return text.replaceAll('§', () => secret);
 }

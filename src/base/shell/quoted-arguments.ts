@@ -49,9 +49,9 @@ export function withoutArguments(text: string, mask: string): string {
 		const program = /^[\w./-]{1,200}(?=[\s"\\])/.exec(command)?.[0];
 		return `${program === undefined ? '' : `${program} `}${mask}${command.replace(/[^\n]+/g, '')}`;
 	};
-	let rest = text
-		.replace(query, (_, parameters: string) => `?${maskQuery(parameters, mask)}`)
-		.replace(goPair, (all, start: string, value: string) => (value === '' ? all : start + mask));
+	let rest = withoutQueries(text, mask).replace(goPair, (all, start: string, value: string) =>
+		value === '' ? all : start + mask,
+	);
 	for (const pattern of unescaped) {
 		rest = rest.replace(pattern, (_, start: string, command: string) => start + maskCommand(command));
 	}
@@ -62,6 +62,10 @@ export function withoutArguments(text: string, mask: string): string {
 	return replaceAfter(rest, argumentsStart, endOfList, words =>
 		words === '' || controlPlane.test(words) ? words : mask,
 	);
+}
+
+export function withoutQueries(text: string, mask: string): string {
+	return text.replace(query, (_, parameters: string) => `?${maskQuery(parameters, mask)}`);
 }
 
 function maskQuery(parameters: string, mask: string): string {
