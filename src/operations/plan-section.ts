@@ -1,8 +1,9 @@
 import { t } from '../base/localize.ts';
 import { html, prose, type Html } from '../report/page/html.ts';
+import { diffLines } from './changes/diff-lines.ts';
 import type { StepOutcome } from './journal.ts';
 import { outcomeInWords } from './outcome-in-words.ts';
-import type { Plan, Step } from './plan.ts';
+import type { FileDiff, Plan, Step } from './plan.ts';
 
 /** A plan on the cluster page, from its preparation to its result. */
 export interface PlanView {
@@ -45,6 +46,7 @@ const style = `
 .plan ol { margin: 4px 0; padding-inline-start: 2em; } .plan li { overflow-wrap: anywhere; } .plan pre { margin: 2px 0 6px; } .plan progress { display: block; width: 100%; height: 6px; margin: 6px 0; accent-color: var(--info); }
 .plan .outcome { margin-inline-start: 6px; color: var(--dim); } .plan .done > .outcome, .plan .was-done > .outcome { color: var(--fg); } .plan .done > .outcome::before, .plan .was-done > .outcome::before { content: '✓ '; color: var(--good); }
 .plan .failed > .outcome::before { content: '✕ '; color: var(--error); } .plan li.running > span, .plan li.failed > span, .plan li.cancelled > span { color: var(--fg); font-weight: 600; }
+.plan .diff span { display: block; min-height: 1lh; white-space: pre-wrap; padding-inline-start: 2ch; color: var(--dim); }
 .plan .losses { border-inline-start: 3px solid var(--error); padding-inline-start: 24px; } .plan .prompt { outline: none; margin: 4px 0 6px; } .plan.review .prompt { border-top: 1px solid var(--line); margin-top: 10px; padding-top: 6px; } .plan a:not([href]) { opacity: .5; }
 `;
 
@@ -71,6 +73,7 @@ function review(plan: Plan, view: PlanView): Html {
 						${items(notes)}
 					</ul>`
 		}
+		${plan.diffs?.map(diffPart)}
 		<h3>${t('Steps')}</h3>
 		${stepList(plan, view)}
 		<h3>${t('Possible data loss')}</h3>
@@ -81,6 +84,17 @@ function review(plan: Plan, view: PlanView): Html {
 						${items(losses)}
 					</ul>`
 		}`;
+}
+
+function diffPart(diff: FileDiff): Html {
+	const lines = diffLines(diff).map(({ mark, text }) => {
+		if (mark === '-' || mark === '+') {
+			return mark === '-' ? html`<del>${text}</del>` : html`<ins>${text}</ins>`;
+		}
+		return html`<span>${mark === '…' ? mark : text}</span>`;
+	});
+	return html`<h3>${diff.name}</h3>
+		<pre class="diff">${lines}</pre>`;
 }
 
 function progress({ stage, plan, steps }: PlanView): Html | undefined {

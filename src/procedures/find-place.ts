@@ -32,6 +32,16 @@ export function findPlace(facts: Partial<Facts>): ClusterPlace | undefined {
 	return shown ?? (nodes.length === 0 ? written : undefined);
 }
 
+/** Whether a provider runs the control plane. */
+export function isManagedCluster(facts: Partial<Facts>): boolean {
+	return facts.etcdAccess?.distribution === 'managed' || 'provider' in (findPlace(facts) ?? {});
+}
+
+/** The nodes of a local or a managed cluster are not reached with ssh. */
+export function lacksSsh(facts: Partial<Facts>): boolean {
+	return findPlace(facts) !== undefined || isManagedCluster(facts);
+}
+
 /** Whether nothing listens at the address of a local cluster, as after a stop or a reboot. */
 export function isStopped(place: ClusterPlace | undefined, isUnconnected = false): place is LocalPlace {
 	return isUnconnected && place !== undefined && 'tool' in place;

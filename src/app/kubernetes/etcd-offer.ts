@@ -4,7 +4,7 @@ import { etcdPodsIn, etcdUrlsIn } from '../../kubernetes/analysis/etcd/etcd-pods
 import { routeInWords } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { PollOptions } from './poll-cluster.ts';
-import { findPlace } from '../../procedures/find-place.ts';
+import { findPlace, isManagedCluster } from '../../procedures/find-place.ts';
 
 /** The next step toward the etcd of a context, for its page. */
 export interface EtcdOffer {
@@ -20,8 +20,8 @@ export function etcdOfferOf(facts: Partial<Facts>, { route, etcd, etcdUrls = [] 
 	const distribution = facts.etcdAccess?.distribution;
 	const place = findPlace(facts);
 	// The etcd of a local cluster is reached only through its API server.
-	const isHidden = place && ('provider' in place || place.tool === 'k3d' || facts.apiServerHealth?.readyz.ok === false);
-	if (!plane || distribution === 'managed' || distribution === 'talos' || isHidden) {
+	const isHidden = place && 'tool' in place && (place.tool === 'k3d' || facts.apiServerHealth?.readyz.ok === false);
+	if (!plane || isManagedCluster(facts) || distribution === 'talos' || isHidden) {
 		return undefined;
 	}
 	const pods = facts.pods?.objects ?? [];

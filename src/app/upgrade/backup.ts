@@ -4,6 +4,7 @@ import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { isOfCluster, seenCluster } from '../../model/cluster-identity.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { SnapshotOnNode } from '../../model/snapshot-on-node.ts';
+import { isManagedCluster } from '../../procedures/find-place.ts';
 import type { Upgrade, UpgradeResult } from './upgrade.ts';
 
 /** The default of `etcd/no-recent-snapshot`. */
@@ -11,7 +12,7 @@ const recentMs = 86_400_000;
 
 export function* checkBackup({ diagnosis, facts, nodeSnapshots }: Upgrade): Generator<UpgradeResult> {
 	const verdict = diagnosis?.verdicts.find(({ check }) => check === 'etcd/no-recent-snapshot')?.verdict;
-	if (!diagnosis || verdict?.kind === 'passed' || facts.etcdAccess?.distribution === 'managed') {
+	if (!diagnosis || verdict?.kind === 'passed' || isManagedCluster(facts)) {
 		return;
 	}
 	const ageOf = ({ savedAt }: SnapshotOnNode): number => Math.max(0, diagnosis.takenAt - savedAt);

@@ -9,8 +9,8 @@ import { html, keepFlagsWhole, prose, type Html } from './html.ts';
 import type { PageAction, PageLinks } from './links.ts';
 
 export interface CardAction extends PageAction {
-	/** The step of a cause that it does, or all of the remedy of a finding. */
-	readonly does?: ActionStep | 'remedy' | undefined;
+	/** The steps of a cause that it does, or all of the remedy of a finding. */
+	readonly does?: readonly ActionStep[] | 'remedy' | undefined;
 }
 
 /** The steps of a cause. The commands of a step are folded if a button does it. */
@@ -59,9 +59,12 @@ function openStep(step: ActionStep, links: PageLinks, buttons: readonly CardActi
 			</div>`,
 	);
 	const byHand = step.byHand && folded(t('Steps without the plan'), stepList(step.byHand, links));
-	const hasButton = commands.length > 0 && buttons.some(({ does }) => does === step);
-	const shown = hasButton ? folded(t('Command line'), html`${commands}${byHand}`) : html`${commands}${byHand}`;
-	return html`${prose(stepText(step), copy)}${shown}`;
+	const hasButton = commands.length > 0 && buttons.some(({ does }) => does !== 'remedy' && does?.includes(step));
+	if (!hasButton) {
+		return html`${prose(stepText(step), copy)}${commands}${byHand}`;
+	}
+	const title = step.host === undefined ? t('Command line') : t('Command line on {0}', step.host);
+	return html`${prose(stepText({ ...step, host: undefined }), copy)}${folded(title, html`${commands}${byHand}`)}`;
 }
 
 /** The remedy of a finding. It is folded if a button does the same. */

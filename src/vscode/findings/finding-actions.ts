@@ -4,7 +4,7 @@ import { findingKey, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { mainChangeOf } from '../../report/cause-change.ts';
 import type { FindingAction } from './finding-action.ts';
-import { repairLabel, repairOfCause, repairOfFinding } from '../operations/finding-plans.ts';
+import { findFixAction } from './fix-action.ts';
 import type { SessionRun } from '../session.ts';
 import { logActions } from '../objects/log-actions.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
@@ -45,18 +45,9 @@ function isUnproved({ report }: SessionRun, about: Finding | ExplainedCause): bo
 /** A plan for the cluster comes before a change of files. */
 function fixActions(run: SessionRun, about: Finding | ExplainedCause): FindingAction[] {
 	const isCause = 'cause' in about;
-	const plan = isCause ? repairOfCause(run.source, about) : repairOfFinding(run, about);
+	const plan = findFixAction(run, about);
 	const changed = isCause ? mainChangeOf(about) : about;
-	const actions: FindingAction[] = plan
-		? [
-				{
-					title: repairLabel(plan.repair, plan.args[3]),
-					command: 'quorum.fixFinding',
-					args: plan.args,
-					does: plan.does,
-				},
-			]
-		: [];
+	const actions: FindingAction[] = plan ? [plan] : [];
 	if (changed?.change) {
 		const count = changed.change.files.length;
 		const title = count === 1 ? t('Change File') : t('Change {0} Files', count);

@@ -5,6 +5,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Version } from '../../base/version.ts';
 import { editsOf } from '../../config/parse/fix/apply-fix.ts';
+import { lacksSsh } from '../../procedures/find-place.ts';
 import { shortLocation, type PageAction } from '../../report/page/links.ts';
 import { toUpgradePage } from '../../report/upgrade/upgrade-page.ts';
 import type { UpgradeItem, UpgradeReport } from '../../report/upgrade/upgrade-report.ts';
@@ -85,10 +86,9 @@ function listSnapshot({ stage }: UpgradeItem, { run }: EditorInput): PageAction[
 		: [];
 }
 
-/** The nodes of a managed cluster have no files of kubeadm. */
 function listNodeCheck({ run }: EditorInput): PageAction[] {
-	const { hosts, etcdAccess } = run?.collected.facts ?? {};
-	return run?.source.kind === 'kubernetes' && !hosts && etcdAccess?.distribution !== 'managed'
+	const facts = run?.collected.facts ?? {};
+	return run?.source.kind === 'kubernetes' && !facts.hosts && !lacksSsh(facts)
 		? [{ label: t('Check the Nodes…'), href: commandLink(pageCommands.checkNodes, run.source.key) }]
 		: [];
 }

@@ -5,6 +5,7 @@ import { readSeen } from '../../app/browse/seen.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { listMemberRows, makeEtcdSection } from '../members/member-look.ts';
+import { canCheckNodes } from '../nodes/unresponsive.ts';
 import { areObjectsCurrent, healthInWords } from '../tree/cluster-words.ts';
 import { treeItem } from '../tree/item.ts';
 import { memberNodes } from '../tree/member-node.ts';
@@ -54,7 +55,7 @@ export class ContextNode implements ClusterRow {
 			description: words.filter(word => word !== '').join(', '),
 			tooltip: [...new Set([...lines, ...notes])].join('\n'),
 			icon: failureIcon(link) ?? healthIcon(state, 'server-environment'),
-			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${workload ? '.workload' : ''}${state.diagnosis ? '.diagnosed' : ''}`,
+			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${workload ? '.workload' : ''}${canCheckNodes(this.#app, this.key) ? '' : '.noSsh'}${state.diagnosis ? '.diagnosed' : ''}`,
 			children: 'closed',
 		});
 	}
@@ -83,8 +84,9 @@ export class ContextNode implements ClusterRow {
 			return [noteNode(id, t('connecting…'), 'loading', 'kubeNote.connecting')];
 		}
 		const icon = link.kind === 'unreachable' && link.isStopped ? 'closed' : 'error';
+		const hasNodes = link.kind === 'unreachable' && !link.lacksSsh;
 		return 'reason' in link
-			? [noteNode(id, link.reason, icon, link.kind === 'unreachable' ? 'kubeNote.unreachable' : 'kubeNote.closed')]
+			? [noteNode(id, link.reason, icon, hasNodes ? 'kubeNote.unreachable' : 'kubeNote.closed')]
 			: connectRows(this.key, this.#app.clusters.stateOf(this.key));
 	}
 

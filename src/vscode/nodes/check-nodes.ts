@@ -8,7 +8,7 @@ import { targetOf } from '../clusters/cluster.ts';
 import { askHosts } from './ask-hosts.ts';
 import { runOnNodes } from './run-on-nodes.ts';
 import { isThisMachineNode, thisMachineKey } from './this-machine.ts';
-import { offersNodes } from './unresponsive.ts';
+import { canCheckNodes, offersNodes } from './unresponsive.ts';
 import { showResult } from '../diagnosis/show-result.ts';
 
 const otherHostsKey = 'nodes:ssh';
@@ -44,7 +44,7 @@ export async function checkNodes(app: App, arg?: unknown): Promise<Report | unde
 async function chooseNodes(app: App): Promise<string | undefined> {
 	const item = (key: string, label: string, icon: string) => ({ key, label, iconPath: new ThemeIcon(icon) });
 	const clusters = (await app.clusters.all())
-		.filter(cluster => targetOf(cluster) !== undefined)
+		.filter(cluster => targetOf(cluster) !== undefined && canCheckNodes(app, cluster.key))
 		.sort((a, b) => Number(offersNodes(app, b.key)) - Number(offersNodes(app, a.key)));
 	const items = clusters.map(({ key, name }) => item(key, name, 'server'));
 	if (await isThisMachineNode()) {

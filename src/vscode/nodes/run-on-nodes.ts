@@ -40,7 +40,7 @@ export function runOnNodes(
 	});
 }
 
-function sourceOfNodes(choice: NodeChoice): Source {
+export function sourceOfNodes(choice: NodeChoice): Source {
 	if (choice.kind === 'local') {
 		return { key: thisMachineKey, name: t('This machine'), kind: 'nodes', skipVerify: false };
 	}

@@ -5,7 +5,7 @@ import type { MemberSummary } from '../../model/members.ts';
 import type { App } from '../app.ts';
 import { isBackupKey } from '../backups/backups.ts';
 import type { SessionRun } from '../session.ts';
-import { findPlace } from '../../procedures/find-place.ts';
+import { lacksSsh } from '../../procedures/find-place.ts';
 
 /** Checks that show that something on a node does not respond. The reason is on that node. */
 const symptoms: ReadonlySet<CheckId> = new Set([
@@ -28,7 +28,13 @@ export function isMemberUnresponsive({ asked, reachable }: MemberSummary): boole
 export function needsNodes({ source, collected }: SessionRun, findings: readonly Finding[]): boolean {
 	const isRunning = source.kind === 'connection' || (source.kind === 'kubernetes' && !isBackupKey(source.key));
 	const wereRead = collected.facts.hosts?.some(host => 'state' in host) ?? false;
-	return isRunning && !wereRead && findings.some(({ check }) => symptoms.has(check)) && !findPlace(collected.facts);
+	return isRunning && !wereRead && findings.some(({ check }) => symptoms.has(check)) && !lacksSsh(collected.facts);
+}
+
+/** False for a local or a managed cluster, as soon as that is known. */
+export function canCheckNodes({ clusters, kubernetes }: Pick<App, 'clusters' | 'kubernetes'>, key: string): boolean {
+	const link = kubernetes.known(key)?.state;
+	return !(link?.kind === 'unreachable' && link.lacksSsh) && !lacksSsh(clusters.stateOf(key).facts);
 }
 
 /** Whether the API server or a member of a cluster does not respond, or its nodes were checked because of that. */

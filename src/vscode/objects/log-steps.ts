@@ -10,7 +10,7 @@ import { copyStep, offerSteps, openFileStep, type Step } from '../members/offer-
 import { formatQuery, nameTarget, type Target } from './target.ts';
 import { listHostNames } from './host-logs.ts';
 import { createCommandStep, createRoleStep } from './next-steps.ts';
-import { findPlace } from '../../procedures/find-place.ts';
+import { lacksSsh } from '../../procedures/find-place.ts';
 
 export interface LogFailure {
 	/** One for each way that was tried. */
@@ -44,7 +44,7 @@ export function offerLogSteps(app: App, cluster: Cluster, target: Target, failur
 			]
 		: isNode(target.object)
 			? [
-					...(findPlace(app.clusters.stateOf(cluster.key).facts) ? [] : [checkNodes]),
+					...(lacksSsh(app.clusters.stateOf(cluster.key).facts) ? [] : [checkNodes]),
 					{ label: t('Show Logs of Its Pods…'), iconPath: new ThemeIcon('output'), take: failure.showPodLogs },
 					copyStep(kubeletLogCommand(), host),
 				]

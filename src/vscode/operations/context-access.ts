@@ -44,7 +44,8 @@ export async function accessThrough(
 		found,
 		(await app.connections.all()).map(({ connection }) => connection),
 	);
-	return { runner: { connection: { ...found, isProduction }, secrets: {} }, diagnose: 'quorum.diagnoseCluster' };
+	const diagnose = (key: string): Thenable<unknown> => commands.executeCommand('quorum.diagnoseCluster', key);
+	return { runner: { connection: { ...found, isProduction }, secrets: {} }, diagnose };
 }
 
 async function findRoute(entry: ContextEntry, resumed: Plan | undefined): Promise<Route> {

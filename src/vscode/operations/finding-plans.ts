@@ -61,11 +61,11 @@ export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 's
 	const quotaBytes = step?.kind === 'restart' ? findQuotaToSet(step) : undefined;
 	if (quotaBytes !== undefined) {
 		const repair = repairOf('raise-quota', source, undefined);
-		return repair && { repair, args: [source.key, repair, undefined, quotaBytes], does: step };
+		return repair && { repair, args: [source.key, repair, undefined, quotaBytes], does: step && [step] };
 	}
 	const memberId = step?.repair === 'replace' || step?.repair === 'renew' ? step.members?.[0]?.id : undefined;
 	const repair = step?.repair && repairOf(step.repair, source, memberId);
-	return repair && { repair, args: [source.key, repair, memberId], does: step };
+	return repair && { repair, args: [source.key, repair, memberId], does: [step] };
 }
 
 /** If a cause explains the finding, its action decides: the plan of the check alone can do harm. */

@@ -6,7 +6,10 @@ import { FindingNode } from '../tree/finding-node.ts';
 import { perform } from './operate-cluster.ts';
 import { FindingGroupNode } from '../tree/finding-group-node.ts';
 
-/** Opens the plan that fixes a finding, given as a tree item or as a cluster, a check or cause, a member and a quota. */
+/**
+ * Opens the plan that fixes a finding, given as a tree item, or as a cluster, a check or cause, a member and a quota. After
+ * `ownChanges`, the third argument is the key of a cause.
+ */
 export async function fixFinding(
 	app: App,
 	from?: unknown,
@@ -14,16 +17,13 @@ export async function fixFinding(
 	member?: unknown,
 	quota?: unknown,
 ): Promise<PlanEnd | undefined> {
-	const [key, check = '', memberId, quotaBytes] =
-		from instanceof FindingNode || from instanceof FindingGroupNode
-			? (from.repair?.args ?? [])
-			: [
-					clusterKeyOf(from),
-					String(id),
-					typeof member === 'string' ? member : undefined,
-					Number.isSafeInteger(quota) ? Number(quota) : undefined,
-				];
-	const repair = key === undefined ? undefined : repairOf(check, { kind: 'connection', key }, memberId);
+	if (from instanceof FindingNode || from instanceof FindingGroupNode) {
+		return from.repair && fixFinding(app, ...from.repair.args);
+	}
+	const key = clusterKeyOf(from);
+	const memberId = typeof member === 'string' ? member : undefined;
+	const quotaBytes = Number.isSafeInteger(quota) ? Number(quota) : undefined;
+	const repair = key === undefined ? undefined : repairOf(String(id), { kind: 'connection', key }, memberId);
 	if (key === undefined || repair === undefined) {
 		return undefined;
 	}

@@ -1,3 +1,4 @@
+import { commands } from 'vscode';
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { Secrets } from '../../connect/connect.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
@@ -35,7 +36,8 @@ export async function accessBy(
 	hostSecrets: NonNullable<PlanRunner['hostSecrets']> = {},
 ): Promise<Omit<Walk, 'plan'>> {
 	const connection = await app.clusters.connectionOf(saved);
-	return { saved, runner: { connection, secrets, hostSecrets }, diagnose: 'quorum.diagnoseEtcd' };
+	const diagnose = (key: string): Thenable<unknown> => commands.executeCommand('quorum.diagnoseEtcd', key);
+	return { saved, runner: { connection, secrets, hostSecrets }, diagnose };
 }
 
 /**

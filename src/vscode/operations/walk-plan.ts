@@ -20,6 +20,8 @@ import { planHost, runbookButton } from './plan-host.ts';
 import { PlanPart } from './plan-part.ts';
 import { demandUnchanged, unlock, unlockOffer } from './unlock.ts';
 
+type Diagnose = (key: string) => PromiseLike<unknown>;
+
 /** A plan, and the way to its cluster. */
 export interface Walk {
 	readonly plan: Plan;
@@ -27,8 +29,8 @@ export interface Walk {
 	/** Undefined for a kubeconfig context, which is unlocked for one plan only. */
 	readonly saved?: SavedConnection;
 	readonly isResumed?: boolean;
-	/** The command that diagnoses the cluster of the page, if the plan can fix its findings. */
-	readonly diagnose?: string;
+	/** Diagnoses the cluster of the page, if the plan can fix its findings. */
+	readonly diagnose?: Diagnose;
 	/** Creates the plan again from the present state of the cluster. */
 	readonly retry?: Button | undefined;
 }
@@ -161,11 +163,11 @@ function undoButtons(app: App, part: PlanPart, { plan, saved }: Walk): Button[] 
 }
 
 /** A diagnosis that is still running has seen the cluster before the last step, and a new one would only join it. */
-async function diagnoseAfter(app: App, key: string, command: string): Promise<void> {
+async function diagnoseAfter(app: App, key: string, diagnose: Diagnose): Promise<void> {
 	if (app.session.isRunning(key)) {
 		await Promise.allSettled([app.session.run(key, async () => undefined)]);
 	}
-	await commands.executeCommand(command, key);
+	await diagnose(key);
 }
 
 /** The command that creates a recovery or a restore again. */
@@ -206,7 +208,7 @@ function showStop(app: App, part: PlanPart, walk: Walk, end: Extract<PlanEnd, { 
 		buttons.push({ ...retry, label: t('Create New Plan'), isMain: isOutdated === true });
 	}
 	if (diagnose !== undefined) {
-		const again = () => commands.executeCommand(diagnose, part.key);
+		const again = () => diagnose(part.key);
 		buttons.push(part.button(t('Find the Cause'), again, { isRepeatable: true }));
 	}
 	part.end({ stage: 'stopped', title: t('{0}: stopped', plan.title), sentences }, [

@@ -9,7 +9,7 @@ import { placeLinkOf } from '../findings/finding-place.ts';
 import { findAccessAction } from '../kubernetes/etcd-access-part.ts';
 import { needsNodes, offersNodes } from '../nodes/unresponsive.ts';
 import { commandLink, pageCommands, withKnownHosts } from './command-link.ts';
-import { findPlace, isLocalClusterStopped } from '../../procedures/find-place.ts';
+import { isLocalClusterStopped, isManagedCluster } from '../../procedures/find-place.ts';
 
 /** The buttons below the headline. The first is the main one: the fix, else the access that would tell more. */
 export function listPageActions(app: App, cluster: Cluster, state: ClusterState): PageAction[] {
@@ -50,7 +50,7 @@ function listOtherActions({ session }: App, { key, access: { kind } }: Cluster, 
 	const { diagnosis, facts, isConnected, problem } = state;
 	const action = (label: string, command: string): PageAction => ({ label, href: commandLink(command, key) });
 	const isRunning = kind === 'connection' || kind === 'context';
-	const isManaged = facts.etcdAccess?.distribution === 'managed' || 'provider' in (findPlace(facts) ?? {});
+	const isManaged = isManagedCluster(facts);
 	return [
 		isRunning && (!isConnected || problem !== undefined) && action(t('Connect'), pageCommands.connect),
 		isRunning && !isManaged && !isLocalClusterStopped(facts) && action(t('Run Maintenance…'), pageCommands.maintain),

@@ -6,7 +6,7 @@ import { FindingNode, findingNodes } from './finding-node.ts';
 import { extentOf, gradeGroup, topGroups, type FindingGroup, type Found, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
-import { repairOfCause } from '../operations/finding-plans.ts';
+import { findFixAction } from '../findings/fix-action.ts';
 import type { FindingsView } from '../findings/findings-view.ts';
 import type { SessionRun } from '../session.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
@@ -65,7 +65,7 @@ export class FindingGroupNode implements TreeNode {
 	/** The plan for a cause. */
 	get repair() {
 		const { cause, found } = this.group;
-		return cause && found[0] && repairOfCause(found[0].run.source, cause);
+		return cause && found[0] && findFixAction(found[0].run, cause);
 	}
 
 	item(): TreeItem {

@@ -5,7 +5,7 @@ import { isAboutMember, shortMemberLabel } from '../../report/member-label.ts';
 import { labelProblem } from '../../report/page/problem-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
-import { repairOfFinding } from '../operations/finding-plans.ts';
+import { findFixAction } from '../findings/fix-action.ts';
 import type { SessionRun } from '../session.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
@@ -59,7 +59,7 @@ export class FindingNode implements TreeNode {
 	}
 
 	get repair() {
-		return repairOfFinding(this.run, this.finding);
+		return findFixAction(this.run, this.finding);
 	}
 
 	item(): TreeItem {

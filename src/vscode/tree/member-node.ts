@@ -1,5 +1,6 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import { t } from '../../base/localize.ts';
+import { lacksSsh } from '../../procedures/find-place.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { listMemberRows, type MemberRow } from '../members/member-look.ts';
 import { memberTargetOf, type MemberTarget } from '../members/member-of.ts';
@@ -42,7 +43,8 @@ class MemberNode implements TreeNode, MemberTarget {
 		const description = words.join(', ');
 		const age = health.isLive || health.at === undefined ? '' : asOf(health.at);
 		const isFile = ['import', 'recording', 'bundle', 'nodes', 'statefulset'].includes(shown?.source.kind ?? '');
-		const running = isMemberUnresponsive(member) ? 'member.running.unresponsive' : 'member.running';
+		const offersNodes = isMemberUnresponsive(member) && !lacksSsh(this.state.facts);
+		const running = offersNodes ? 'member.running.unresponsive' : 'member.running';
 		const icon = markIcon(mark);
 		return treeItem({
 			id: this.#id,
