@@ -54,11 +54,13 @@ export class HostFacts {
 	readonly open = new Set<string>();
 	readonly #entries: readonly Entry[];
 
-	constructor(output: string) {
-		this.#entries = output.split('\n').flatMap(line => {
+	/** With `texts`, the host looks as if the files at these paths had them. */
+	constructor(output: string, texts: ReadonlyMap<string, string> = new Map()) {
+		const entries = output.split('\n').flatMap(line => {
 			const [, kind, subject = '', base64 = ''] = /^(\w+)(?: (.*))?\t([A-Za-z\d+/]*={0,2})$/.exec(line) ?? [];
 			return kind === undefined || base64.length % 4 !== 0 ? [] : [{ kind, subject, text: decode(base64) }];
 		});
+		this.#entries = texts.size === 0 ? entries : entries.map(entry => replaceTexts(entry, texts));
 	}
 
 	all(kind: string): Entry[] {
@@ -76,6 +78,20 @@ export class HostFacts {
 		}
 		return this.get(question, path);
 	}
+}
+
+function replaceTexts(entry: Entry, texts: ReadonlyMap<string, string>): Entry {
+	if (entry.kind === 'service') {
+		// `systemctl cat` puts the path before each file.
+		const parts = entry.text.split(/^(?=# \/\S+$)/m).map(part => {
+			const [heading = ''] = part.split('\n', 1);
+			const text = texts.get(heading.slice(2));
+			return text === undefined ? part : `${heading}\n${text}\n`;
+		});
+		return { ...entry, text: parts.join('') };
+	}
+	const isFile = ['file', 'config', 'environment'].includes(entry.kind);
+	return isFile ? { ...entry, text: texts.get(entry.subject) ?? entry.text } : entry;
 }
 
 /** `Uint8Array.from` takes ten times as long as this loop, and each round of questions decodes the logs again. */

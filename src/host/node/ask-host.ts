@@ -25,6 +25,8 @@ export interface Purpose {
 	readonly isForPlan?: boolean;
 	/** Files and flags arrive unchanged, so that a plan can write them back. They can contain secrets. */
 	readonly isExact?: boolean;
+	/** Read the host as if the files at these paths had these texts. */
+	readonly texts?: ReadonlyMap<string, string>;
 }
 
 export const forPlan: Purpose = { timeoutMs: lookMs, isForPlan: true, isExact: true };
@@ -38,7 +40,7 @@ export interface HostClock {
 /** Repeats `read` until the host has answered all that it asks. Read-only. Throws `ExpectedError` if the host cannot be read. */
 export async function askHost<T>(
 	shell: HostShell,
-	{ timeoutMs, isForPlan = false, isExact = false }: Purpose,
+	{ timeoutMs, isForPlan = false, isExact = false, texts }: Purpose,
 	read: (facts: HostFacts, clock: HostClock) => T,
 ): Promise<T> {
 	const seconds = String(Math.max(1, Math.ceil(timeoutMs / 1000)));
@@ -63,7 +65,7 @@ export async function askHost<T>(
 	const isSurveyed = !Number.isNaN(now) && (!isForPlan || (survey.get('hostname') && survey.get('processes')));
 	let hasRetried = false;
 	for (let round = 0; round < maxRounds && isSurveyed; round++) {
-		const facts = new HostFacts(output);
+		const facts = new HostFacts(output, texts);
 		const result = read(facts, clock);
 		const open = [...facts.open].filter(question => !(isForPlan ? onlyForDiagnosis : unanswerable).test(question));
 		if (open.length === 0) {

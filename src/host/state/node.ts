@@ -13,7 +13,7 @@ import { disksOf } from './machine.ts';
 import { NodeFiles } from './node-files.ts';
 import { readRancherNode } from './rancher-node.ts';
 
-type NodeSetup = Pick<
+export type NodeSetup = Pick<
 	HostState,
 	| 'nodeName'
 	| 'distribution'
