@@ -35,7 +35,7 @@ export async function probeLeader(shell: HostShell, look: HostLook): Promise<boo
 /** Asks members from this host, by URL. A server certificate is not always valid for clients, but a peer certificate is. */
 export async function probeMembers(
 	shell: HostShell,
-	look: HostLook,
+	look: Pick<HostLook, 'flags' | 'mounts'>,
 	urls: readonly string[],
 ): Promise<[string, MemberState][]> {
 	const prefixes = look.flags['peer-cert-file'] ? ['', 'peer-'] : [''];

@@ -18,6 +18,8 @@ export interface HostShell {
 
 interface ShellOptions {
 	readonly timeoutMs?: number;
+	/** Not for `sessionShell`. */
+	readonly stdin?: string | undefined;
 	readonly into?: (output: Readable) => Promise<void>;
 }
 
@@ -36,9 +38,16 @@ export async function openRootShell(given: SshHost, login: Login): Promise<HostS
 	const signal = within(login.signal, lookMs);
 	const user = await succeedOnHost({ ...given, sudo: false }, ['id', '-u'], { ...login, signal });
 	const host = { ...given, sudo: user.trim() !== '0' };
+	return { ...shellOn(host, login), host };
+}
+
+/** A shell on a host of a plan, which can be this machine. */
+export function shellOn(host: SshHost, login: Login): HostShell {
+	if (host.isLocal) {
+		return localShell(host.name, login.signal);
+	}
 	return {
 		name: host.name,
-		host,
 		run: (argv, { timeoutMs, ...options } = {}) =>
 			runOnHost(host, argv, { ...login, ...options, signal: within(login.signal, timeoutMs) }),
 	};
@@ -56,12 +65,15 @@ export function sessionShell(session: HostSession, signal: AbortSignal): HostShe
 export function localShell(name: string, signal: AbortSignal): HostShell {
 	return {
 		name,
-		async run([program = '', ...args], { timeoutMs, into } = {}) {
+		async run([program = '', ...args], { timeoutMs, into, stdin } = {}) {
 			const child = startProgram(program, args, {
 				env: { ...process.env, PATH: `${process.env['PATH'] ?? '/usr/bin:/bin'}:${extraPath}` },
-				stdio: ['ignore', 'pipe', 'pipe'],
+				stdio: ['pipe', 'pipe', 'pipe'],
 				signal: within(signal, timeoutMs),
 			});
+			// If the command does not read its input, its exit tells why.
+			child.stdin.on('error', () => child.stdin.destroy());
+			child.stdin.end(stdin);
 			const output = into ? into(child.stdout).then(() => '') : text(child.stdout);
 			try {
 				const [stdout, stderr] = await Promise.all([output, text(child.stderr), once(child, 'close')]);

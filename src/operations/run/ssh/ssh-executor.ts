@@ -26,7 +26,7 @@ export function sshExecutor(
 		using opened = path === undefined ? undefined : await openEtcdPath(path, signal);
 		const file = opened && storedPathOf(opened.path);
 		return await (hostOf(host).isLocal
-			? localShell(host, signal).run(argv)
+			? localShell(host, signal).run(argv, { stdin })
 			: runOnHost(hostOf(host), argv, { signal, secrets: secrets[host], stdin, file, sharing }));
 	};
 	return {
