@@ -1,15 +1,21 @@
 import * as v from 'valibot';
 import { number, text, type Infer } from '../../base/schema.ts';
-import { fixShape } from '../fix.ts';
+import { path } from '../yaml-path.ts';
 
-/** `name` is a flag, a variable or a key as the file spells it. `line` starts at 1. */
+/** `line` starts at 1. `was` is the value that the file must still have; it is missing if that is masked. */
+const site = { line: number, name: text };
+const was = v.exactOptional(text);
+
+/** `name` is a flag, a variable or a key as the file spells it. Lines are those before any edit. */
 export type SettingEdit = Infer<typeof settingEdit>;
 const settingEdit = v.variant('kind', [
-	v.object({ kind: v.literal('rename'), line: number, name: text, to: text }),
-	v.object({ kind: v.literal('set'), line: number, name: text, value: text }),
-	v.object({ kind: v.literal('add'), name: text, value: text }),
-	v.object({ kind: v.literal('remove'), line: number, name: text }),
-	v.object({ kind: v.literal('fix'), fix: fixShape }),
+	v.object({ kind: v.literal('rename'), ...site, to: text }),
+	v.object({ kind: v.literal('set'), ...site, value: text, was }),
+	/** After the last setting that starts in `line`, in the same form. */
+	v.object({ kind: v.literal('add'), ...site, value: text }),
+	/** A key of the YAML map at `within`. */
+	v.object({ kind: v.literal('insert'), within: path, name: text, value: text }),
+	v.object({ kind: v.literal('remove'), ...site, was }),
 ]);
 
 /** Edits a configuration file of a host, and restarts the component that reads it. */
@@ -21,6 +27,6 @@ export const fileChangeShape = v.object({
 	path: text,
 	component: text,
 	edits: v.array(settingEdit),
-	/** Where the new value is from. */
-	origin: v.picklist(['spelling', 'other-nodes', 'kubeadm', 'default']),
+	/** Where the new value is from. `own-files`: other settings and files of this host. */
+	origin: v.picklist(['spelling', 'other-nodes', 'member-list', 'own-files', 'kubeadm', 'default']),
 });
