@@ -5,6 +5,7 @@ import type { Facts } from '../../model/facts.ts';
 import { findingKey } from '../../model/finding.ts';
 import type { HostReply } from '../../model/host.ts';
 import { formatClock } from '../../report/page/course-words.ts';
+import { keepOtherFaults } from './other-faults.ts';
 import { isBroken, readHostParts, type HostPart } from './host-symptoms.ts';
 
 type Hosts = Facts['hosts'];
@@ -17,8 +18,10 @@ export interface OutsideView {
 
 interface ComparedHost {
 	readonly host: HostReply;
-	/** A symptom of it has ended, or one of its pods works after a restart. */
-	readonly hasRecovered: boolean;
+	/** The programs whose symptom has ended, or whose pod works after a restart. */
+	readonly recovered: readonly string[];
+	/** The programs that were broken when it was read, and still have a symptom. */
+	readonly failing: readonly string[];
 	/** A symptom of it lasts, or cannot be seen. */
 	readonly isFailing: boolean;
 	/** What worked on it has failed since. */
@@ -36,12 +39,14 @@ export function keepCurrentHosts(
 	hasMemberReturned = false,
 ): Hosts {
 	const compared = hosts.map(host => compareHost(host, before, now));
-	const repaired = compared.filter(({ hasRecovered }) => hasRecovered).flatMap(({ host }) => listOwnNames(host));
+	const repaired = compared.filter(({ recovered }) => recovered.length > 0).flatMap(({ host }) => listOwnNames(host));
 	const isAfterRepair = hasMemberReturned || repaired.length > 0;
 	const kept = compared
-		.filter(each => !each.hasRecovered && !each.isContradicted && (each.isFailing || !isAfterRepair))
-		.map(({ host }) => host);
-	return kept.length === hosts.length ? hosts : kept.map(host => omitTestsOf(repaired, host));
+		.filter(each => !each.isContradicted && (each.isFailing || !isAfterRepair))
+		.flatMap(({ host, recovered, failing }) =>
+			recovered.length > 0 ? (keepOtherFaults(host, recovered, failing) ?? []) : host,
+		);
+	return kept.length === hosts.length && repaired.length === 0 ? hosts : kept.map(host => omitTestsOf(repaired, host));
 }
 
 /** Of the hosts in `before`, those whose symptom a new diagnosis shows again. */
@@ -65,7 +70,10 @@ function compareHost(host: HostReply, before: OutsideView, now: OutsideView): Co
 	const lost = failing.filter(part => worked(part) && !part.wasBroken);
 	return {
 		host,
-		hasRecovered: parts.some(part => part.works && (hasRestarted(part) || (!worked(part) && isSymptom(part)))),
+		recovered: parts
+			.filter(part => part.works && (hasRestarted(part) || (!worked(part) && isSymptom(part))))
+			.map(({ program }) => program),
+		failing: failing.filter(({ wasBroken }) => wasBroken).map(({ program }) => program),
 		isFailing,
 		// A fault can spread on its host. But the steps for a member must not rely on a process that has ended or begun since.
 		isContradicted: (lost.length > 0 && !hadFault) || parts.some(part => part.kind === 'server' && hasRestarted(part)),

@@ -60,10 +60,15 @@ function outline({ facts, gaps, changes, details, windowAt }: Held): string {
 		changes,
 		details?.at,
 		windowAt,
-		facts.hosts?.length,
+		outlineHosts(facts),
 		describeSituation(facts),
 		listNames(gaps).sort(),
 	]);
+}
+
+/** Changes when a host, or a program of it, is no longer held. */
+function outlineHosts({ hosts }: Partial<Facts>): string | undefined {
+	return hosts?.map(host => ('state' in host ? host.state.components.length : 0)).join();
 }
 
 function hasOtherSizes(...both: readonly Partial<Facts>[]): boolean {
@@ -81,7 +86,7 @@ export function isExplainedOnNodes({ collected, report }: Run, { newest, facts }
 	const members = [...readStatusStates(polled), ...readPageStates(polled)];
 	return (
 		collected.facts.hosts !== undefined &&
-		collected.facts.hosts.length === facts.hosts?.length &&
+		outlineHosts(collected.facts) === outlineHosts(facts) &&
 		(report.causes ?? []).length > 0 &&
 		since < report.takenAt + sameOutageMs &&
 		(members.some(({ process, isLeaderless, alarms }) => process !== 'runs' || isLeaderless || alarms) ||

@@ -89,7 +89,7 @@ function isServerOf(client: HostComponent, { component }: HostComponent, { state
 	return component === 'kube-apiserver' && isOwn;
 }
 
-function isOfOwnSetup({ layer, isSymptom }: HostExplanation): boolean {
+export function isOfOwnSetup({ layer, isSymptom }: HostExplanation): boolean {
 	return layer === 'setup' && !isSymptom;
 }
 

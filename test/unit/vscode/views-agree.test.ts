@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { keepCurrentHosts, keepFailingHosts } from '../../../src/app/live/held-hosts.ts';
+import { keepOtherFaults } from '../../../src/app/live/other-faults.ts';
 import { objectOfProblem } from '../../../src/kubernetes/analysis/object-of-finding.ts';
 import { findingFor } from '../../../src/vscode/findings/finding-place.ts';
 import { addHostsOfCards } from '../../../src/vscode/nodes/hosts-of-cards.ts';
@@ -152,6 +153,29 @@ describe('The views of a cluster @ci', () => {
 		await window.poll(outside);
 		await window.poll(repair(outside, 'cp-1', 'cp-2', 'cp-3'));
 		assert.match(window.state.health.sentence, /^The kubelet on worker-1 is down because .*kubelet\.conf/);
+	});
+
+	it('keep the second fault of a node when its first one is repaired', async () => {
+		const { outside, onNodes, start } = readBoth('kubeadm-8-007');
+		const keep = facts =>
+			keepCurrentHosts(onNodes.hosts, { facts: outside, at: outside.now }, { facts, at: outside.now });
+		const repaired = repair(outside, 'cp-1', 'cp-3');
+		const isBroken = ({ metadata }) => metadata.name === 'kube-scheduler-cp-3';
+		const objects = repaired.pods.objects.map(pod => (isBroken(pod) ? outside.pods.objects.find(isBroken) : pod));
+		const partly = { ...repaired, pods: { ...repaired.pods, objects } };
+		const { causes } = await new ReplayedWindow(start).diagnose(partly, keep(partly));
+		assert.match(causes.map(({ because }) => because).join(), /^the certificate scheduler\.conf expired on [\d-]+$/);
+		assert.deepEqual(keep(repaired), []);
+	});
+
+	it('keep no program that has only waited for the one that was repaired', () => {
+		const findLeft = (drill: string, failing: string[]) =>
+			keepOtherFaults(readBoth(drill).onNodes.hosts[0], ['etcd'], failing)?.state.components.map(one => one.component);
+		assert.equal(findLeft('kubeadm-1-003', ['kube-apiserver']), undefined);
+		assert.deepEqual(
+			findLeft('kubeadm-2-017', ['kube-apiserver', 'kube-scheduler']).filter(name => name.startsWith('kube-')),
+			['kube-scheduler'],
+		);
 	});
 
 	it('lose what was read on a host when its member responds again, even without a leader', () => {
