@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { flag, number, schemaOf, text, texts, type Infer } from '../base/schema.ts';
 import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
+import { diagnoseActionShape } from './changes/diagnosis-shape.ts';
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
 
@@ -48,6 +49,7 @@ export const actionShape = v.variant('kind', [
 	sshActionShape,
 	fileAction,
 	kubernetesActionShape,
+	diagnoseActionShape,
 	v.object({ kind: v.literal('manual'), instructions: texts }),
 ]);
 

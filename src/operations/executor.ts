@@ -1,3 +1,4 @@
+import type { DiagnoseAction } from './changes/diagnosis-shape.ts';
 import type { Action, AllOf, Condition, LogCondition } from './plan.ts';
 
 export interface Seen {
@@ -30,4 +31,7 @@ type Kind = Exclude<Condition, AllOf | LogCondition>['kind'];
 /** One executor per kind of action; manual steps need none. */
 export type Executors = {
 	readonly [K in Kind]?: Executor<Extract<Action, { kind: K }>, Extract<Condition, { kind: K }>>;
-} & { readonly log?: Pick<Executor<never, LogCondition>, 'ask'> };
+} & {
+	readonly log?: Pick<Executor<never, LogCondition>, 'ask'>;
+	readonly diagnose?: Pick<Executor<DiagnoseAction, never>, 'act'>;
+};

@@ -1,4 +1,4 @@
-import { standingOf, type Journal } from './journal.ts';
+import { hasActed, standingOf, type Journal } from './journal.ts';
 import type { Step } from './plan.ts';
 
 /**
@@ -17,14 +17,6 @@ export function findPointOfNoReturn(journal: Journal): Step | undefined {
 
 /** How to start what the plan has stopped, in this order. Empty once it may have replaced data. */
 export function wayBack(journal: Journal): string[] {
-	const wasNeedless = ({ id }: Step): boolean => {
-		const ends = journal.entries.filter(entry => entry.kind === 'after' && entry.step === id);
-		const attempts = journal.entries.filter(entry => entry.kind === 'before' && entry.step === id);
-		const withoutAction = ends.filter(
-			end => end.kind === 'after' && (end.outcome === 'was-done' || end.stoppedBeforeAction),
-		);
-		return attempts.length === withoutAction.length;
-	};
-	const stops = journal.plan.steps.filter(step => /^(fence|stop)-/.test(step.id) && !wasNeedless(step));
+	const stops = journal.plan.steps.filter(step => /^(fence|stop)-/.test(step.id) && hasActed(journal, step));
 	return findPointOfNoReturn(journal) ? stops.toReversed().flatMap(({ undo }) => undo ?? []) : [];
 }

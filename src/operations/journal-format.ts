@@ -22,6 +22,10 @@ const entry = v.variant('kind', [
 		// The step stopped before its action, so a result that exists later is not from this attempt.
 		stoppedBeforeAction: v.exactOptional(v.boolean()),
 	}),
+	// The way back of a step ran, because the plan stopped in its trial.
+	v.object({ kind: v.literal('put-back'), at: moment, step: text, isDone: v.boolean(), reported: text }),
+	// Another plan has undone this one.
+	v.object({ kind: v.literal('undone'), at: moment, by: text }),
 	v.object({ kind: v.literal('end'), at: moment, outcome: v.picklist(['completed', 'cancelled', 'failed']) }),
 ]);
 

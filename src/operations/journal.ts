@@ -1,6 +1,6 @@
 import { demandReadable, jsonIn, parseStored, withVersion } from '../base/stored-format.ts';
 import { journalFormat, type JournalEntry } from './journal-format.ts';
-import type { Plan, Step } from './plan.ts';
+import { isPlanOfChanges, type Plan, type Step } from './plan.ts';
 
 export type { JournalEntry };
 
@@ -25,6 +25,19 @@ export function standingOf({ entries }: Pick<Journal, 'entries'>, { id }: Step):
 	const attempts = own.filter(entry => entry.kind === 'before').length;
 	const withoutAction = own.filter(entry => entry.kind === 'after' && entry.stoppedBeforeAction).length;
 	return isDone ? 'done' : attempts > withoutAction ? 'begun' : 'open';
+}
+
+/** Whether the action of a step may have run: not if it was skipped, or if the step stopped before it. */
+export function hasActed({ entries }: Pick<Journal, 'entries'>, { id }: Step): boolean {
+	const attempts = entries.filter(entry => entry.kind === 'before' && entry.step === id);
+	const withoutAction = entries.filter(
+		entry => entry.kind === 'after' && entry.step === id && (entry.outcome === 'was-done' || entry.stoppedBeforeAction),
+	);
+	return attempts.length !== withoutAction.length;
+}
+
+export function canResume(journal: Journal): boolean {
+	return !isFinished(journal) && !isPlanOfChanges(journal.plan);
 }
 
 export function isFinished({ plan, entries }: Journal): boolean {

@@ -11,6 +11,7 @@ export function lockNames({ cluster, restoredId, hosts = [] }: Plan): string[] {
 	const names = [
 		// Unchanged, because earlier versions lock only this name.
 		cluster.id,
+		...(cluster.otherIds ?? []),
 		...(restoredId === undefined ? [] : [restoredId]),
 		...(createdAt === undefined ? [] : [`created-${createdAt}`]),
 		...(cluster.urls ?? []).filter(isClusterWide).map(addressName),

@@ -3,6 +3,7 @@ import { flag, moment, number, text, texts, type Infer } from '../base/schema.ts
 import { clusterIdentityShape } from '../model/shapes/cluster-identity-shape.ts';
 import { sshHostShape } from '../net/ssh/ssh-host-shape.ts';
 import { actionShape, conditionShape, sshActionShape } from './action-shape.ts';
+import { planDiagnosisShape } from './changes/diagnosis-shape.ts';
 
 /** What a step does if its postcheck does not hold after `afterMs`. Repeated at growing intervals. */
 export type IfStuck = Infer<typeof ifStuck>;
@@ -66,6 +67,10 @@ const step = v.object({
 	/** How to undo the step, with the command if there is one. */
 	undo: v.exactOptional(text),
 	putBack: v.exactOptional(putBack),
+	/** In a plan of changes: the number of its trial, from 0. */
+	trial: v.exactOptional(number),
+	/** It confirms a trial that has passed its diagnosis, so it also runs after a cancellation. */
+	isKeep: v.exactOptional(flag),
 	/** Whether the action can be repeated safely if it is unknown whether it completed. */
 	canRepeat: flag,
 	/** Time limit of the action, and again of the postcheck. */
@@ -78,6 +83,8 @@ const planCluster = v.object({
 	name: text,
 	/** As printed by etcdctl; for a plan at an API server, the UID of kube-system. Other clusters are not changed. */
 	id: text,
+	/** Its other IDs, such as that of its CA. Which ones are known depends on what is down. */
+	otherIds: v.exactOptional(texts),
 	isProduction: flag,
 	/** Undefined in journals of earlier versions. */
 	identity: v.exactOptional(clusterIdentityShape),
@@ -118,6 +125,10 @@ export const planShape = v.object({
 	/** Shown before approval: benefits, effect on the quorum, consequences. */
 	notes: texts,
 	diffs: v.exactOptional(v.array(fileDiff)),
+	/** Only in a plan of changes, and in its undo. */
+	diagnosis: v.exactOptional(planDiagnosisShape),
+	/** The ID of the plan whose changes this one takes back. */
+	undoes: v.exactOptional(text),
 	steps: v.array(step),
 	/** What data could be lost; empty if none. */
 	losses: texts,

@@ -13,7 +13,12 @@ export function changesCluster({ steps }: Plan): boolean {
 
 /** Whether the API server executes all steps, so that no access to etcd is needed. */
 export function isForApiServer({ steps }: Plan): boolean {
-	return steps.every(({ action }) => action.kind === 'kubernetes');
+	return steps.every(({ action }) => action.kind === 'kubernetes' || action.kind === 'diagnose');
+}
+
+/** Whether the plan tries changes, or undoes them. It is never resumed: the hosts have put back what was not confirmed. */
+export function isPlanOfChanges({ diagnosis }: Plan): boolean {
+	return diagnosis !== undefined;
 }
 
 /** The name that the user types to confirm the cluster. */
@@ -21,8 +26,8 @@ export function clusterLabel({ name, id }: PlanCluster): string {
 	return name === '' ? id : name;
 }
 
-export function isCluster({ name: own, id, identity }: PlanCluster, name: string): boolean {
-	return name !== '' && [own, id, identity && fullId(identity)].includes(name);
+export function isCluster({ name: own, id, otherIds = [], identity }: PlanCluster, name: string): boolean {
+	return name !== '' && [own, id, ...otherIds, identity && fullId(identity)].includes(name);
 }
 
 /** Distinguishes clusters with the same ID. */

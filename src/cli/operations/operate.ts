@@ -5,6 +5,7 @@ import { t } from '../../base/localize.ts';
 import { actionLines } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
+import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
 import type { Difference } from '../../operations/gate/comparison.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
@@ -196,6 +197,9 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 			await offerUndo(plan, flags);
 			await printStepsAfter(plan);
 			return 0;
+		case 'put-back':
+			notify(t('Stopped at step "{0}": {1}', end.stopped.title, end.reported), ...describeTrialStop(end));
+			return 1;
 		case 'refused':
 			notify(t('No changes were made.'));
 			return 2;

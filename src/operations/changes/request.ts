@@ -30,6 +30,8 @@ export interface ChangeTarget {
 	readonly isProduction: boolean;
 	readonly nodes?: NodeChoice;
 	readonly through?: { readonly file?: string; readonly context?: string };
+	/** Time limit per member and host in a diagnosis. */
+	readonly timeoutMs?: number;
 }
 
 export interface ChangeContext {

@@ -7,10 +7,11 @@ import { t } from '../../base/localize.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
-import type { Journal } from '../journal.ts';
+import { reachOf } from '../changes/route.ts';
+import type { Journal, PlanOutcome } from '../journal.ts';
 import { assertRunnable, withRouteOfPlan } from '../in-pods.ts';
 import { lockNames } from '../lock-names.ts';
-import { changesCluster, clusterLabel, type Plan } from '../plan.ts';
+import { changesCluster, clusterLabel, isForApiServer, isPlanOfChanges, type Plan } from '../plan.ts';
 import { runbook } from '../runbook.ts';
 import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { executeSteps, type StepsEnd } from './execute-steps.ts';
@@ -37,7 +38,12 @@ export async function executePlan(plan: Plan, runner: PlanRunner, host: PlanHost
 	}
 	return withLock(plan, runner, async folder => {
 		const journal = await createJournal(folder, plan, Date.now());
-		return executeIn(journal, { plan, entries: [] }, runner, host);
+		const end = await executeIn(journal, { plan, entries: [] }, runner, host);
+		if (plan.undoes !== undefined && end.outcome === 'completed') {
+			const undone = await continueJournal(folder, plan.undoes);
+			await undone.write({ kind: 'undone', at: Date.now(), by: plan.id }).finally(() => undone.close());
+		}
+		return end;
 	});
 }
 
@@ -45,6 +51,9 @@ export async function executePlan(plan: Plan, runner: PlanRunner, host: PlanHost
 export async function resumePlan(id: string, runner: PlanRunner, host: PlanHost): Promise<PlanEnd> {
 	const folder = runner.folder ?? stateFolder();
 	const { plan, ...before } = await readJournal(folder, id);
+	if (isPlanOfChanges(plan)) {
+		throw new ExpectedError(t('Plan {0} cannot be resumed. Diagnose again, and create a new plan.', id));
+	}
 	await demandSameCluster(plan, runner, host.signal);
 	if (!(await isApproved(plan, runner, host, runbook(plan, { plan, ...before })))) {
 		return { outcome: 'refused' };
@@ -95,7 +104,7 @@ async function isApproved(
 	if (changes) {
 		refuseLocked(connection);
 	}
-	if (plan.hosts && !runner.executors) {
+	if (plan.hosts && !runner.executors && !isPlanOfChanges(plan)) {
 		const { demandAccess } = await import('./etcd/demand-access.ts');
 		await demandAccess(plan, await accessOf(connection, secrets), host.signal, isNew);
 	}
@@ -153,11 +162,18 @@ async function executeIn(journal: OpenJournal, before: Journal, runner: PlanRunn
 		await journal.write({ kind: 'approved', at: Date.now() });
 		const executors = runner.executors ?? (await executorsFor(runner, before.plan));
 		const end = await executeSteps({ before, executors, host, write: entry => journal.write(entry) });
-		await journal.write({ kind: 'end', at: Date.now(), outcome: end.outcome });
+		await journal.write({ kind: 'end', at: Date.now(), outcome: outcomeOf(end) });
 		return end;
 	} finally {
 		await journal.close();
 	}
+}
+
+function outcomeOf(end: StepsEnd): PlanOutcome {
+	if (end.outcome === 'put-back') {
+		return end.isCancelled ? 'cancelled' : 'failed';
+	}
+	return end.outcome;
 }
 
 /** Imported dynamically, so that code that can change a cluster is not loaded before. */
@@ -166,5 +182,17 @@ async function executorsFor(
 	plan: Plan,
 ): Promise<Executors> {
 	const { openExecutors } = await import('./executors.ts');
-	return openExecutors(connection, secrets, hostSecrets, plan, folder);
+	const { diagnosis } = plan;
+	if (!diagnosis) {
+		return openExecutors(connection, secrets, hostSecrets, plan, folder);
+	}
+	// The plan keeps its route. A change to a host must not depend on the API server, which it can be there to repair.
+	const { through } = diagnosis.route;
+	const own: Connection = { name: connection.name, endpoints: [], ...(through && isForApiServer(plan) && { through }) };
+	const { diagnoseExecutor } = await import('./changes/diagnose-executor.ts');
+	const { diagnoseTarget } = await import('./changes/diagnose-target.ts');
+	return {
+		...(await openExecutors(own, {}, hostSecrets, plan, folder)),
+		diagnose: diagnoseExecutor(diagnosis, signal => diagnoseTarget(reachOf(diagnosis.route, hostSecrets), signal)),
+	};
 }

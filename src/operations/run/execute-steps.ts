@@ -1,15 +1,17 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import type { TrialStop } from '../changes/trial-stop.ts';
 import type { Executors } from '../executor.ts';
 import { wayBack } from '../irreversible.ts';
 import { standingOf, type Journal, type JournalEntry, type PlanOutcome } from '../journal.ts';
-import type { Step } from '../plan.ts';
+import { isPlanOfChanges, type Step } from '../plan.ts';
 import { executeStep, look, whyNotDone, type StepEnd } from './execute-step.ts';
 import type { PlanHost } from './plan-host.ts';
 import { objectionAhead, reviewStep, type Look, type Objection } from './premises.ts';
+import { putBackTrial } from './put-back.ts';
 
 /** `freedBytes` is measured, in all runs of the plan together. */
-export type StepsEnd = { readonly outcome: 'completed'; readonly freedBytes?: number } | PlanStop;
+export type StepsEnd = { readonly outcome: 'completed'; readonly freedBytes?: number } | PlanStop | TrialStop;
 
 export interface PlanStop {
 	readonly outcome: Exclude<PlanOutcome, 'completed'>;
@@ -38,7 +40,11 @@ export async function executeSteps({ before, write, ...run }: Run): Promise<Step
 		await write(entry);
 		entries.push(entry);
 	};
-	const stop = await runUntilStop({ ...run, before, write: record }, journal);
+	const recorded = { ...run, before, write: record };
+	if (isPlanOfChanges(journal.plan) && journal.plan.undoes === undefined) {
+		return (await runTrials(recorded, journal)) ?? { outcome: 'completed' };
+	}
+	const stop = await runUntilStop(recorded, journal, journal.plan.steps);
 	if (stop) {
 		const back = wayBack(journal);
 		return back.length > 0 ? { ...stop, wayBack: back } : stop;
@@ -49,11 +55,41 @@ export async function executeSteps({ before, write, ...run }: Run): Promise<Step
 		: { outcome: 'completed', freedBytes: freed.reduce((sum, bytes) => sum + bytes) };
 }
 
+/** However a trial stops, even by a bug, its steps are put back. Once it has passed, all its hosts get their confirmation. */
+async function runTrials(run: Run, journal: Journal): Promise<TrialStop | undefined> {
+	const { steps } = journal.plan;
+	const uncancelled = { ...run, host: { ...run.host, signal: new AbortController().signal } };
+	let stop: PlanStop | undefined;
+	for (const step of steps) {
+		if (stop && !(stop.stopped.isKeep && step.isKeep)) {
+			break;
+		}
+		try {
+			const own = await runUntilStop(step.isKeep ? uncancelled : run, journal, [step]);
+			stop ??= own;
+		} catch (error) {
+			await putBackTrial(journal, step, run);
+			throw error;
+		}
+	}
+	if (!stop) {
+		return undefined;
+	}
+	const { stopped, reported } = stop;
+	const isCancelled = run.host.signal.aborted;
+	return { outcome: 'put-back', stopped, reported, isCancelled, ...(await putBackTrial(journal, stopped, run)) };
+}
+
 /** `journal` grows with each line that is written. */
-async function runUntilStop({ before, executors, host, write }: Run, journal: Journal): Promise<PlanStop | undefined> {
+async function runUntilStop(
+	{ before, executors, host, write }: Run,
+	journal: Journal,
+	chosen: readonly Step[],
+): Promise<PlanStop | undefined> {
 	const { steps } = journal.plan;
 	let previous: Step | undefined;
-	for (const [index, step] of steps.entries()) {
+	for (const step of chosen) {
+		const index = steps.indexOf(step);
 		const standing = standingOf(before, step);
 		if (standing === 'done') {
 			const why = await whyNotDone(step, executors, host.signal);

@@ -51,7 +51,7 @@ function isPlanFor(plan: Plan, cluster: SeenCluster & { readonly name: string })
 }
 
 async function describeRun({ plan, entries }: Journal, folder: string): Promise<PlanRun> {
-	const last = entries.at(-1);
+	const last = entries.findLast(({ kind }) => kind !== 'undone');
 	const isRunning = last?.kind !== 'end' && (await isLockHeld(folder, plan.cluster.id, plan.id));
 	return {
 		title: plan.title,

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
-import { isFinished } from '../journal.ts';
+import { canResume } from '../journal.ts';
 import { findJournal, journalIds } from './journals.ts';
 
 /**
@@ -11,7 +11,7 @@ export async function hasUnfinishedPlan(finished: Set<string>, folder = stateFol
 	for (const id of (await journalIds(folder)).filter(each => !finished.has(each)).reverse()) {
 		try {
 			const journal = await findJournal(folder, id);
-			if (journal && !isFinished(journal)) {
+			if (journal && canResume(journal)) {
 				return true;
 			}
 			if (journal) {

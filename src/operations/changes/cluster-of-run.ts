@@ -1,0 +1,44 @@
+import type { Run } from '../../app/diagnosis.ts';
+import { machinesOf, type Machine } from '../../host/analysis/machine.ts';
+import { knownMembers } from '../../model/members.ts';
+import type { PlanCluster } from '../plan.ts';
+import type { ChangeTarget } from './request.ts';
+
+/**
+ * The cluster of a diagnosis, with each name that the diagnosis shows. etcd and the API server can both be down: the CAs and the
+ * host names are known even then. `isForApiServer`: the plan changes objects, so its ID is that of Kubernetes.
+ */
+export function clusterOfRun(
+	{ report, collected: { facts } }: Pick<Run, 'report' | 'collected'>,
+	{ name, isProduction }: Pick<ChangeTarget, 'name' | 'isProduction'>,
+	isForApiServer = false,
+): PlanCluster {
+	const system = facts.namespaces?.objects.find(({ metadata }) => metadata.name === 'kube-system')?.metadata;
+	const machines = machinesOf(facts.hosts ?? []);
+	const hostNames = machines.map(({ state }) => state.hostname).toSorted();
+	const known = [
+		isForApiServer ? system?.uid : undefined,
+		report.cluster.id,
+		system?.uid,
+		...listAuthorities(machines),
+		hostNames.join('+'),
+	];
+	const [id = name, ...otherIds] = new Set(known.flatMap(each => each || []));
+	const members = knownMembers({ memberLists: facts.memberLists ?? [] });
+	return {
+		name,
+		id,
+		otherIds,
+		isProduction,
+		urls: members.flatMap(({ peerUrls, clientUrls }) => [...peerUrls, ...clientUrls]),
+		...(system?.creationTimestamp !== undefined && { createdAt: system.creationTimestamp }),
+	};
+}
+
+/** The start of the fingerprint of kubeadm's CA, by which a renewal of certificates names the cluster. */
+function listAuthorities(machines: readonly Machine[]): string[] {
+	return machines
+		.flatMap(({ state }) => state.certificates)
+		.filter(({ path }) => path === '/etc/kubernetes/pki/ca.crt')
+		.flatMap(({ fingerprint }) => fingerprint?.replaceAll(':', '').toLowerCase().slice(0, 16) ?? []);
+}

@@ -1,0 +1,67 @@
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
+import type { ExplainedCause } from '../../engine/explain.ts';
+import { isWorse, type Comparison } from './compare-runs.ts';
+
+/** Each has a sentence for the journal, or for the progress. */
+export interface TrialVerdict {
+	readonly decision: 'keep' | 'wait' | 'put-back';
+	readonly reported: string;
+}
+
+/**
+ * How long a cluster may take to settle after a restart. etcd elects a leader in seconds. After a restart of the API server,
+ * the kubelet starts the controllers again with a growing delay. Quorum defaults.
+ */
+export const settleMs = { etcd: 30_000, kubernetes: 90_000 } as const;
+
+/** The time limit of the step that compares, with its last diagnosis. The timer on a host must wait longer. */
+export const compareMs = 150_000;
+
+/** Decides by the latest comparison. `isSettled`: the time to settle is over. */
+export function judgeTrial(comparison: Comparison, isSettled: boolean): TrialVerdict {
+	const { lost, gained, starting, newCauses, uncured } = comparison;
+	if (isWorse(comparison)) {
+		// A cause that points at a line of a file does not end by itself.
+		const isFinal = lost.some(({ state }) => state === 'fails') && comparison.harmful.some(({ location }) => location);
+		return { decision: isSettled || isFinal ? 'put-back' : 'wait', reported: describeHarm(comparison) };
+	}
+	// The errors in a log outlast their fault, so a part that works again counts for more.
+	if (uncured && !(isSettled && gained.length > 0)) {
+		const reported = t('The change did not fix the fault. {0}', describeCause(uncured));
+		return { decision: isSettled ? 'put-back' : 'wait', reported };
+	}
+	const [next] = newCauses.filter(({ certainty }) => certainty !== 'open');
+	if (starting.length > 0 && !next && !isSettled) {
+		return { decision: 'wait', reported: t('Still starting: {0}.', listNames(starting)) };
+	}
+	const sentences = [
+		t('Nothing got worse.'),
+		...(gained.length > 0 ? [t('Working again: {0}.', listNames(gained))] : []),
+		...(next ? [t('Next fault: {0}.', next.because)] : []),
+	];
+	return { decision: 'keep', reported: sentences.join(' ') };
+}
+
+function describeHarm({ lost, harmful, newCauses }: Comparison): string {
+	const unread = lost.filter(({ state }) => state === 'unknown');
+	const failing = lost.filter(({ state }) => state !== 'unknown');
+	const [cause] = [...harmful, ...newCauses];
+	return [
+		...(failing.length > 0 ? [t('Worked before the change, but not after it: {0}.', listNames(failing))] : []),
+		...(unread.length > 0 && failing.length === 0
+			? [t('Worked before the change, and could not be checked after it: {0}.', listNames(unread))]
+			: []),
+		...(cause ? [describeCause(cause)] : []),
+	].join(' ');
+}
+
+/** The first sentences of the evidence quote the log. */
+function describeCause({ because, evidence, certainty }: ExplainedCause): string {
+	const reason = certainty === 'proved' ? t('Cause: {0}.', because) : t('Likely cause: {0}.', because);
+	return [reason, ...evidence.slice(0, 3)].join(' ');
+}
+
+function listNames(parts: readonly { readonly name: string }[]): string {
+	return namesOf(parts.map(({ name }) => name));
+}

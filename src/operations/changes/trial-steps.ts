@@ -1,0 +1,46 @@
+import { t } from '../../base/localize.ts';
+import { hasActed, type Journal } from '../journal.ts';
+import { numbered } from '../maintenance/parts.ts';
+import type { PutBack, Step } from '../plan.ts';
+import { compareMs } from './judge-trial.ts';
+import type { Trial } from './request.ts';
+
+/** The steps of a plan of changes. Only after the last trial must the fault be gone. */
+export function stepsOfTrials(trials: readonly Trial[]): Step[] {
+	const diagnose = { command: '', canRepeat: true, timeoutMs: compareMs };
+	const before: Step = {
+		...diagnose,
+		id: 'diagnose-before',
+		title: t('Check what works now'),
+		action: { kind: 'diagnose', when: 'before' },
+	};
+	const steps = trials.flatMap(({ steps: changing, keep }, trial): Step[] => {
+		const after: Step = {
+			...diagnose,
+			id: 'diagnose-after',
+			title: t('Diagnose again, and put the old state back if anything got worse'),
+			action: { kind: 'diagnose', when: 'after', mustCure: trial === trials.length - 1 },
+		};
+		return [
+			...[...changing, after].map(step => ({ ...step, trial })),
+			...keep.map(step => ({ ...step, trial, isKeep: true })),
+		];
+	});
+	return numbered([before, ...steps]);
+}
+
+export type StepWithPutBack = Step & { readonly putBack: PutBack };
+
+/** The steps that may have changed something and were not put back, the last one first. */
+export function findStandingChanges(journal: Journal): StepWithPutBack[] {
+	const isPutBack = ({ id }: Step): boolean =>
+		journal.entries.some(entry => entry.kind === 'put-back' && entry.step === id && entry.isDone);
+	return journal.plan.steps
+		.filter((step): step is StepWithPutBack => step.putBack !== undefined)
+		.filter(step => hasActed(journal, step) && !isPutBack(step))
+		.toReversed();
+}
+
+export function stepOfPutBack({ id, putBack }: StepWithPutBack): Step {
+	return { id: `put-back-${id}`, ...putBack, canRepeat: true };
+}

@@ -1,0 +1,41 @@
+import { t } from '../../base/localize.ts';
+import type { Step } from '../plan.ts';
+
+/** A plan of changes has stopped. It cannot be resumed. */
+export interface TrialStop {
+	readonly outcome: 'put-back';
+	/** The step that failed or was not started. */
+	readonly stopped: Step;
+	/** The error, such as the new cause with its log line. */
+	readonly reported: string;
+	readonly isCancelled: boolean;
+	/** How many steps were taken back. */
+	readonly restored: number;
+	/** The ways back that failed, each with its error. */
+	readonly failures: readonly { readonly step: Step; readonly reported: string }[];
+	/** Whether changes stay that have passed their diagnosis. */
+	readonly hasKept: boolean;
+}
+
+/** What state the plan has left. The first sentence is the result; the error itself is not among them. */
+export function describeTrialStop({ stopped, restored, failures, hasKept }: TrialStop): string[] {
+	if (stopped.isKeep) {
+		return [
+			t('The change works, but it could not be confirmed.'),
+			t('A host that gets no confirmation puts the old state back by itself. Diagnose again in a few minutes.'),
+		];
+	}
+	const kept = hasKept ? [t('The earlier changes of this plan passed their diagnosis, and stay.')] : [];
+	if (failures.length === 0) {
+		return restored > 0 ? [t('The old state was put back.'), ...kept] : hasKept ? kept : [t('No changes were made.')];
+	}
+	const hasTimer = failures.some(({ step }) => step.action.kind === 'ssh');
+	return [
+		t('The old state could not be put back completely.'),
+		...failures.map(({ step, reported }) => t('"{0}" failed: {1}', step.title, reported)),
+		...(hasTimer
+			? [t('A host that gets no confirmation puts the old state back by itself. Diagnose again in a few minutes.')]
+			: []),
+		...kept,
+	];
+}
