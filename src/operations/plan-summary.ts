@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import { diffLines } from './changes/diff-lines.ts';
 import { clusterLabel, type Plan } from './plan.ts';
 
 /** Keeps the plan and its question within 40 lines. */
@@ -6,13 +7,14 @@ const maxNotes = 9;
 const maxLosses = 9;
 
 /** The plan for approval, on one screen. Possible losses are last, directly above the question. */
-export function planSummary({ title, cluster, notes, steps, losses }: Plan, runbookFile?: string): string {
+export function planSummary({ title, cluster, notes, diffs = [], steps, losses }: Plan, runbookFile?: string): string {
 	const parts = steps.map(({ part, title: own }) => part ?? own);
 	return [
 		title,
 		t('Cluster: {0}', clusterLabel(cluster)),
 		'',
 		...clipped(notes, maxNotes),
+		...diffs.flatMap(diff => ['', diff.name, ...diffLines(diff).map(({ mark, text }) => `${mark} ${text}`)]),
 		'',
 		t('Steps'),
 		...parts.filter((part, index) => part !== parts[index - 1]).map((part, index) => `${index + 1}. ${part}`),

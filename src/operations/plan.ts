@@ -13,7 +13,7 @@ export function changesCluster({ steps }: Plan): boolean {
 
 /** Whether the API server executes all steps, so that no access to etcd is needed. */
 export function isForApiServer({ steps }: Plan): boolean {
-	return steps.every(({ action }) => action.kind === 'kubernetes' || action.kind === 'diagnose');
+	return steps.every(({ action }) => action.kind === 'kubernetes');
 }
 
 /** Whether the plan tries changes, or undoes them. It is never resumed: the hosts have put back what was not confirmed. */

@@ -1,10 +1,11 @@
 import { code, documentOf, literal } from '../report/markdown-text.ts';
 import { stepsInMarkdown } from '../report/markdown-steps.ts';
 import { t } from '../base/localize.ts';
+import { diffLines } from './changes/diff-lines.ts';
 import { conditionInWords } from './condition-in-words.ts';
 import { isIrreversible } from './irreversible.ts';
 import { type Journal, standingOf } from './journal.ts';
-import { clusterLabel, type Plan, type Step } from './plan.ts';
+import { clusterLabel, type FileDiff, type Plan, type Step } from './plan.ts';
 import { stepsAfterPlan } from './recovery/steps-after-plan.ts';
 
 /** A plan in Markdown, for approval, records, or manual execution. */
@@ -21,6 +22,7 @@ export function runbook(plan: Plan, journal?: Journal): string {
 			`- ${t('Plan: {0}, created {1}', code(plan.id), new Date(plan.createdAt).toISOString())}`,
 		],
 		...(plan.notes.length > 0 ? [[`## ${t('Before you start')}`], plan.notes.map(bullet)] : []),
+		...(plan.diffs?.length ? [[`## ${t('Changes')}`], ...plan.diffs.flatMap(diffBlocks)] : []),
 		[`## ${t('Possible data loss')}`],
 		plan.losses.length > 0 ? plan.losses.map(bullet) : [t('None.')],
 		[`## ${t('Steps')}`],
@@ -31,6 +33,11 @@ export function runbook(plan: Plan, journal?: Journal): string {
 
 function bullet(sentence: string): string {
 	return `- ${literal(sentence)}`;
+}
+
+function diffBlocks(diff: FileDiff): string[][] {
+	const lines = diffLines(diff).map(({ mark, text }) => mark + text);
+	return [[`### ${literal(diff.name)}`], fenced(lines.join('\n'), 'diff')];
 }
 
 function stepBlocks(step: Step, number: number, journal: Journal | undefined, isPointOfNoReturn: boolean): string[][] {
@@ -59,16 +66,20 @@ function stepBlocks(step: Step, number: number, journal: Journal | undefined, is
 		...(step.action.kind === 'manual' ? [step.action.instructions.map(bullet)] : []),
 		...(step.command === '' ? [] : [fenced(step.command)]),
 		facts.map(bullet),
+		...(step.putBack?.command ? [[literal(t('Way back: {0}', step.putBack.title))], fenced(step.putBack.command)] : []),
 	];
 }
 
 function standingInWords(journal: Journal, step: Step): string | undefined {
+	if (journal.entries.some(entry => entry.kind === 'put-back' && entry.step === step.id && entry.isDone)) {
+		return t('put back');
+	}
 	return { open: undefined, begun: t('started, result unknown'), done: t('done') }[standingOf(journal, step)];
 }
 
 /** Uses a fence longer than any in the command. */
-function fenced(command: string): string[] {
+function fenced(command: string, language = 'sh'): string[] {
 	const longest = Math.max(2, ...[...command.matchAll(/`+/g)].map(([ticks]) => ticks.length));
 	const fence = '`'.repeat(longest + 1);
-	return [`${fence}sh`, ...command.split('\n'), fence];
+	return [fence + language, ...command.split('\n'), fence];
 }

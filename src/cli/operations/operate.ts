@@ -8,7 +8,7 @@ import type { ClusterState } from '../../operations/cluster-state.ts';
 import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
 import type { Difference } from '../../operations/gate/comparison.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
-import { isForApiServer, type Plan } from '../../operations/plan.ts';
+import { isForApiServer, isPlanOfChanges, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { localCommand } from '../../base/shell/local-command.ts';
 import { withoutVariables } from '../connection-of.ts';
@@ -94,6 +94,20 @@ async function runPlan(plan: Plan, runner: PlanRunner, flags: OperationFlags): P
 	return withTerminalHost(flags, plan, host => executePlan(plan, runner, host));
 }
 
+/** Takes back the changes of a plan, by the route that it has stored. */
+export async function undoChanges(flags: ResumeFlags, id: string): Promise<number> {
+	const { journalOf } = await import('../../operations/run/plans.ts');
+	const { planUndo } = await import('../../operations/changes/undo-plan.ts');
+	const plan = planUndo(await journalOf(id), Date.now());
+	const hostSecrets = flags.hosts === undefined ? {} : await hostSecretsOf(flags.hosts);
+	const entered = { connection: { name: plan.cluster.name, endpoints: [] }, secrets: {} };
+	return runPlan(plan, { ...runnerOf(entered, flags), hostSecrets }, flags);
+}
+
+export function undoCommand(id: string, { hosts }: Pick<ResumeFlags, 'hosts'>): string {
+	return localCommand(['quorum', 'plan', 'undo', id, ...(hosts === undefined ? [] : ['--hosts', hosts]), '--unlock']);
+}
+
 async function hostSecretsOf(hostsFile: string) {
 	const { readHosts } = await import('../../operations/run/recover/recover.ts');
 	return (await readHosts(hostsFile)).secrets;
@@ -103,6 +117,12 @@ export async function resume(flags: OperationFlags & { readonly hosts?: string }
 	const { journalOf } = await import('../../operations/run/plans.ts');
 	const { resumePlan } = await import('../../operations/run/execute-plan.ts');
 	const { plan } = await journalOf(id);
+	if (isPlanOfChanges(plan)) {
+		const undo = t('To undo what it has changed, run: {0}', undoCommand(plan.undoes ?? id, flags));
+		throw new ExpectedError(
+			[t('Plan {0} cannot be resumed. Diagnose again, and create a new plan.', id), undo].join('\n'),
+		);
+	}
 	if (isForApiServer(plan) || (plan.execContext !== undefined && flags.connection === undefined)) {
 		const runner = runnerOf(contextOf(await withKubeconfig(flags), plan), flags);
 		return withTerminalHost(flags, plan, host => resumePlan(id, runner, host)).catch(withNextStep);
@@ -210,7 +230,9 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 					? newPlanAdvice(plan, flags)
 					: t(
 							'To continue, run: {0}',
-							resumeCommand(plan.id, flags) + (host.hasAskedFor(end.stopped) ? ' --by-hand-done' : ''),
+							plan.undoes === undefined
+								? resumeCommand(plan.id, flags) + (host.hasAskedFor(end.stopped) ? ' --by-hand-done' : '')
+								: undoCommand(plan.undoes, flags),
 						),
 				...(end.wayBack ? [wayBackHeading(), ...end.wayBack.map(line => `  ${line}`)] : []),
 			);

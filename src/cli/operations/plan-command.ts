@@ -2,12 +2,12 @@ import { Command } from 'commander';
 import { t } from '../../base/localize.ts';
 import { isFinished } from '../../operations/journal.ts';
 import { clusterLabel } from '../../operations/plan.ts';
-import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { resume } from './operate.ts';
+import { withApprovalFlags, withOperationFlags, type OperationFlags } from './flags.ts';
+import { resume, undoChanges } from './operate.ts';
 import { notify, print, printLines } from '../print.ts';
 
 export function planCommand(exit: (code: number) => void): Command {
-	const command = new Command('plan').description(t('Show and resume plans that were run from this machine'));
+	const command = new Command('plan').description(t('Show, resume and undo plans that were run from this machine'));
 	command
 		.command('list')
 		.description(t('List all approved plans and whether they are completed'))
@@ -20,6 +20,10 @@ export function planCommand(exit: (code: number) => void): Command {
 		.description(t('Resume an interrupted plan'))
 		.option('--hosts <file>', t('path to hosts.json, if passwords are needed to connect to the hosts of the plan'))
 		.action(async (id: string, flags: OperationFlags) => exit(await resume(flags, id)));
+	withApprovalFlags(command.command('undo <plan>'))
+		.description(t('Undo the changes that a plan made to hosts or objects'))
+		.option('--hosts <file>', t('path to hosts.json, if passwords are needed to connect to the hosts of the plan'))
+		.action(async (id: string, flags: OperationFlags) => exit(await undoChanges(flags, id)));
 	return command;
 }
 

@@ -6,23 +6,16 @@ import type { ChangeTarget } from './request.ts';
 
 /**
  * The cluster of a diagnosis, with each name that the diagnosis shows. etcd and the API server can both be down: the CAs and the
- * host names are known even then. `isForApiServer`: the plan changes objects, so its ID is that of Kubernetes.
+ * host names are known even then.
  */
 export function clusterOfRun(
 	{ report, collected: { facts } }: Pick<Run, 'report' | 'collected'>,
 	{ name, isProduction }: Pick<ChangeTarget, 'name' | 'isProduction'>,
-	isForApiServer = false,
 ): PlanCluster {
 	const system = facts.namespaces?.objects.find(({ metadata }) => metadata.name === 'kube-system')?.metadata;
 	const machines = machinesOf(facts.hosts ?? []);
 	const hostNames = machines.map(({ state }) => state.hostname).toSorted();
-	const known = [
-		isForApiServer ? system?.uid : undefined,
-		report.cluster.id,
-		system?.uid,
-		...listAuthorities(machines),
-		hostNames.join('+'),
-	];
+	const known = [report.cluster.id, system?.uid, ...listAuthorities(machines), hostNames.join('+')];
 	const [id = name, ...otherIds] = new Set(known.flatMap(each => each || []));
 	const members = knownMembers({ memberLists: facts.memberLists ?? [] });
 	return {

@@ -8,7 +8,13 @@ import { findLastRenewal } from '../../kubernetes/analysis/leases.ts';
 import { readyPodsOf } from '../../kubernetes/analysis/recovery.ts';
 import { acceptsWrites } from '../../kubernetes/analysis/state.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf as conditionOfObject, covers, numberOf, objectLabel, type KubeObject } from '../../model/kubernetes.ts';
+import {
+	conditionOf as conditionOfObject,
+	covers,
+	numberOf,
+	objectLabel,
+	type KubeObject,
+} from '../../model/kubernetes.ts';
 import { subjectKey } from '../../model/subject.ts';
 import type { Part } from './diagnosis-shape.ts';
 

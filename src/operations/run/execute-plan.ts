@@ -11,7 +11,7 @@ import { reachOf } from '../changes/route.ts';
 import type { Journal, PlanOutcome } from '../journal.ts';
 import { assertRunnable, withRouteOfPlan } from '../in-pods.ts';
 import { lockNames } from '../lock-names.ts';
-import { changesCluster, clusterLabel, isForApiServer, isPlanOfChanges, type Plan } from '../plan.ts';
+import { changesCluster, clusterLabel, isPlanOfChanges, type Plan } from '../plan.ts';
 import { runbook } from '../runbook.ts';
 import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { executeSteps, type StepsEnd } from './execute-steps.ts';
@@ -186,9 +186,8 @@ async function executorsFor(
 	if (!diagnosis) {
 		return openExecutors(connection, secrets, hostSecrets, plan, folder);
 	}
-	// The plan keeps its route. A change to a host must not depend on the API server, which it can be there to repair.
-	const { through } = diagnosis.route;
-	const own: Connection = { name: connection.name, endpoints: [], ...(through && isForApiServer(plan) && { through }) };
+	// Its steps have their own routes. A change to a host must not depend on the API server, which it can be there to repair.
+	const own: Connection = { name: connection.name, endpoints: [] };
 	const { diagnoseExecutor } = await import('./changes/diagnose-executor.ts');
 	const { diagnoseTarget } = await import('./changes/diagnose-target.ts');
 	return {
