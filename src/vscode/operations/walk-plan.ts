@@ -5,12 +5,14 @@ import { stepText } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
+import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
 import { standingOf } from '../../operations/journal.ts';
 import { findKeyCall } from '../../operations/keys/undo-plan.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { changesCluster, type Plan } from '../../operations/plan.ts';
 import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../operations/run/execute-plan.ts';
+import type { PlanStop } from '../../operations/run/execute-steps.ts';
 import { journalOf } from '../../operations/run/plans.ts';
 import type { App } from '../app.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
@@ -148,6 +150,9 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 		if (diagnose !== undefined && app.clusters.stateOf(part.key).diagnosis) {
 			void diagnoseAfter(app, part.key, diagnose);
 		}
+	} else if (end.outcome === 'put-back') {
+		const sentences = [...describeTrialStop(end), end.reported];
+		part.end({ stage: 'stopped', title: t('{0}: stopped', plan.title), sentences }, [runbookButton(app, plan)]);
 	} else {
 		showStop(app, part, walk, end);
 	}
@@ -176,7 +181,7 @@ function startAgain(part: PlanPart, { id, steps }: Plan): Button | undefined {
 	return id.endsWith('-recover') ? part.button('', () => commands.executeCommand(command, part.key)) : undefined;
 }
 
-function showStop(app: App, part: PlanPart, walk: Walk, end: Extract<PlanEnd, { stopped: unknown }>): void {
+function showStop(app: App, part: PlanPart, walk: Walk, end: PlanStop): void {
 	const { plan, diagnose, saved } = walk;
 	const { outcome, stopped, reported, isOutdated, wayBack } = end;
 	const number = plan.steps.findIndex(({ id }) => id === stopped.id) + 1;
