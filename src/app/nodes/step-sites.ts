@@ -49,7 +49,7 @@ function installationAt({ target, machine, node }: Found, facts: Partial<Facts>)
 	return found.kind === 'kubeadm' && target.component === 'etcd' && !hasOwnEtcd ? unknownInstallation : found;
 }
 
-function addressesOf(node: KubeObject): string[] {
+export function addressesOf(node: KubeObject): string[] {
 	return itemsOf(node, 'status', 'addresses').flatMap(each => textOf(each, 'address') ?? []);
 }
 

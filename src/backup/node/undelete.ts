@@ -26,6 +26,8 @@ export interface Wanted {
 	readonly all: boolean;
 	/** The objects of this revision, instead of the deleted ones. */
 	readonly at?: number | undefined;
+	/** Only the objects with these labels. */
+	readonly only?: readonly string[] | undefined;
 	/** Kinds and labels of objects to leave out. */
 	readonly exclude?: readonly string[] | undefined;
 }
@@ -69,9 +71,10 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 	const cluster = new StoredCluster(history, root, history.newest, { showSecrets: true });
 	const isNamed = wanted.name !== undefined;
 	const search = { accepts: (key: RegistryKey) => isWanted(key, wanted), at: wanted.at, isLatest: isNamed };
-	const deleted = (await finish(deletedObjects(history, root, search), signal)).filter(
-		each => wanted.kind === undefined || isOfKind(each, wanted.kind, cluster),
-	);
+	const only = wanted.only && new Set(wanted.only);
+	const deleted = (await finish(deletedObjects(history, root, search), signal))
+		.filter(each => wanted.kind === undefined || isOfKind(each, wanted.kind, cluster))
+		.filter(each => only?.has(labelOfDeleted(each)) ?? true);
 	const [set] = deleted.flatMap(({ object }) => (!isUnreadable(object) && isStatefulSet(object) ? [object] : []));
 	if (set && isNamed && !wanted.withoutClaims) {
 		const accepts = (key: RegistryKey) => createsClaim(set, key);

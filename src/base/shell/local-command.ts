@@ -16,7 +16,19 @@ export function localCommand(argv: readonly string[]): string {
 
 /** A stored command for the shell of this machine, if it is one call of a client. Any other stays as it is. */
 export function forLocalShell(command: string): string {
-	const words = usesPowerShell() ? parse(command) : [];
+	const { words, unset } = parseCall(usesPowerShell() ? command : '');
+	return clients.includes(textOf(words[0])) ? inPowerShell(words, unset) : command;
+}
+
+/** A stored command for PowerShell. Undefined unless it is one call of a program. */
+export function powerShellCommand(command: string): string | undefined {
+	const { words, unset } = parseCall(command);
+	return /^[a-z][\w-]*$/.test(textOf(words[0])) ? inPowerShell(words, unset) : undefined;
+}
+
+/** `unset` are the variables that `env -u` removes before the call. */
+function parseCall(command: string): { readonly words: readonly Word[]; readonly unset: readonly string[] } {
+	const words = parse(command);
 	const unset: string[] = [];
 	if (textOf(words[0]) === 'env') {
 		words.shift();
@@ -24,7 +36,7 @@ export function forLocalShell(command: string): string {
 			unset.push(`$env:${textOf(words.splice(0, 2)[1])}`);
 		}
 	}
-	return clients.includes(textOf(words[0])) ? inPowerShell(words, unset) : command;
+	return { words, unset };
 }
 
 function inPowerShell(words: readonly Word[], unset: readonly string[]): string {

@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
@@ -155,16 +156,24 @@ function restore({ kind, namespace, name, key }: Missing): Step {
 	if (key !== undefined) {
 		return manual(t('Add the key {0}, or correct its name in the workloads.', key));
 	}
+	const missingObject = { kind, name: namespace === undefined ? name : `${namespace}/${name}` };
 	return kind === 'ServiceAccount'
 		? manual(
 				t('If the name is correct, create it. If its manifest has annotations or pull secrets, apply that instead.'),
 				{
 					calls: [kubectl(`--namespace=${namespace}`, 'create', 'serviceaccount', name)],
+					missingObject,
 				},
 			)
 		: manual(
-				t(
-					'Create it from its manifest or its source, or correct the name in the workloads. If it was deleted, `quorum undelete --help` shows how to get it from a backup.',
-				),
+				forFrontEnd({
+					commandLine: t(
+						'Create it from its manifest or its source, or correct the name in the workloads. If it was deleted, `quorum undelete --help` shows how to get it from a backup.',
+					),
+					editor: t(
+						'Create it from its manifest or its source, or correct the name in the workloads. If it was deleted, restore it from a backup.',
+					),
+				}),
+				{ missingObject },
 			);
 }

@@ -64,6 +64,8 @@ const stepBase = v.object({
 	isProof: v.optional(v.literal(true)),
 	repair: v.optional(v.picklist(repairs)),
 	results: v.optional(v.array(result)),
+	/** The object that a backup can give back. Its name is `NAMESPACE/NAME` if it has a namespace. */
+	missingObject: v.optional(v.object({ kind: text, name: text })),
 	/** What the step changes, if a plan can do it. */
 	changes: v.optional(v.array(changeShape)),
 	/** The plan for the changes of the steps before it also does this, such as a restart or a wait. */

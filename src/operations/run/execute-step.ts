@@ -76,7 +76,7 @@ export async function executeStep(
 function needsOwnResult({ id, action }: Step): boolean {
 	return action.kind === 'etcd'
 		? action.call.name === 'snapshot' || action.call.name === 'member-add'
-		: action.kind === 'ssh' && /^(force|place)-/.test(id);
+		: action.kind === 'ssh' && /^(force|place|download)-/.test(id);
 }
 
 /** Why an earlier result no longer counts; undefined if it does. */

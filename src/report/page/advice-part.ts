@@ -51,16 +51,17 @@ export function progressList(
 
 function openStep(step: ActionStep, links: PageLinks, buttons: readonly CardAction[]): Html {
 	const copy = copyButton(links);
+	const isByButton = buttons.some(({ does }) => does !== 'remedy' && does?.includes(step));
 	const commands = shownCommands(step).map(
-		command =>
+		(command, index) =>
 			html`<div class="copyable">
 				<pre class="command">${keepFlagsWhole(command)}</pre>
-				${copy}
+				${copy}${isByButton ? undefined : terminalLink(step, index, links)}
 			</div>`,
 	);
-	const byHand = step.byHand && folded(t('Steps without the plan'), stepList(step.byHand, links));
-	const hasButton = commands.length > 0 && buttons.some(({ does }) => does !== 'remedy' && does?.includes(step));
-	if (!hasButton) {
+	const { terminalFor: _terminalFor, ...withoutTerminal } = links;
+	const byHand = step.byHand && folded(t('Steps without the plan'), stepList(step.byHand, withoutTerminal));
+	if (!isByButton || commands.length === 0) {
 		return html`${prose(stepText(step), copy)}${commands}${byHand}`;
 	}
 	const title = step.host === undefined ? t('Command line') : t('Command line on {0}', step.host);
@@ -73,6 +74,14 @@ export function remedyPart({ remedy }: Finding, links: PageLinks, buttons: reado
 	return buttons.some(({ does }) => does === 'remedy')
 		? folded(t('Command line'), html`<p class="action">${text}</p>`)
 		: html`<p class="action"><strong>${t('What to do:')}</strong> ${text}</p>`;
+}
+
+function terminalLink(step: ActionStep, index: number, links: PageLinks): Html | undefined {
+	const href = links.terminalFor?.(step, step.commands?.[index] ?? '');
+	const hint = t('Types the command, and does not press Enter');
+	return href === undefined
+		? undefined
+		: html`<a class="terminal" href="${href}" title="${hint}">${t('Run in Terminal')}</a>`;
 }
 
 function folded(title: string, content: Html): Html {

@@ -1,4 +1,5 @@
 import type { ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
+import type { ActionStep } from '../../model/action.ts';
 import type { Finding, Location } from '../../model/finding.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 
@@ -15,6 +16,8 @@ export interface PageLinks {
 	actionsOf?(about: Finding | ExplainedCause | ProblemGroup): readonly PageAction[];
 	/** Compares the report with an earlier one, by its time. */
 	compareWith?(takenAt: number): string;
+	/** Types a stored command of a step into a terminal; undefined if it is not offered. */
+	terminalFor?(step: ActionStep, command: string): string | undefined;
 	/** The page has the script that its copy buttons need. */
 	readonly canCopy?: boolean;
 	/** For what no cause explains. */

@@ -35,7 +35,7 @@ main.text { display: block; max-width: 900px; }
 .card.error { border-inline-start-color: var(--error); } .card.warning { border-inline-start-color: var(--warning); } .card.info { border-inline-start-color: var(--info); }
 .urgency { color: var(--dim); font-size: .92em; margin-inline-start: 6px; } article.error .urgency { color: var(--fg); font-weight: 600; border: 1px solid var(--error); border-radius: 9px; padding: 0 7px; white-space: nowrap; } .place { font-size: .92em; }
 pre { margin: 6px 0; padding: 4px 8px; background: var(--code); overflow-wrap: anywhere; white-space: normal; } pre.command { flex: 1; min-width: 0; white-space: pre-wrap; user-select: all; } .copyable { display: flex; align-items: baseline; }
-.copy { margin-inline-start: 6px; padding: 0 6px; border: 1px solid var(--line); background: none; color: var(--link); font: inherit; font-size: .85em; cursor: pointer; white-space: nowrap; } .copy::before { content: attr(aria-label); } .copy[data-copied]::after { content: ' ✓'; }
+.copy, .terminal { margin-inline-start: 6px; padding: 0 6px; border: 1px solid var(--line); background: none; color: var(--link); font: inherit; font-size: .85em; cursor: pointer; white-space: nowrap; } .terminal { text-decoration: none; } .copy::before { content: attr(aria-label); } .copy[data-copied]::after { content: ' ✓'; }
  .action ol { margin: 4px 0; padding-inline-start: 2em; } del, ins { display: block; white-space: pre-wrap; text-decoration: none; padding-inline-start: 2ch; text-indent: -2ch; } del::before { content: '- '; } ins::before { content: '+ '; }
 del { background: var(--vscode-diffEditor-removedLineBackground, light-dark(#ffebe9, #4b1818)); } ins { background: var(--vscode-diffEditor-insertedLineBackground, light-dark(#dafbe1, #373d29)); }
 

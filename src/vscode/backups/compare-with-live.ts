@@ -3,6 +3,8 @@ import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Difference, Differences } from '../../app/kubernetes/compare-clusters.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
+import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { objectLabel, type ObjectReference } from '../../model/kubernetes.ts';
 import type { App } from '../app.ts';
 import { withProgress } from '../ui/progress.ts';
@@ -20,30 +22,47 @@ export async function compareWithLive(app: App, which?: unknown, context?: unkno
 	if (!backup || !entry) {
 		return undefined;
 	}
+	if (target) {
+		await connect(app, entry);
+		return showDifference(app, backup, entry.key, target.object);
+	}
+	const differences = await compareWithContext(app, backup, entry);
+	if (differences) {
+		// Not awaited, because the list stays open until the user closes it.
+		void choose(app, backup, entry.key, differences);
+	}
+	return differences;
+}
+
+async function connect(app: App, entry: ContextEntry): Promise<ReadableCluster> {
 	const live = await app.kubernetes.cluster(entry);
 	const state = live.opened() ? live.state : await live.connect();
 	const opened = live.opened();
 	if (!opened) {
 		throw new ExpectedError('reason' in state ? state.reason : contextStateInWords(state));
 	}
-	if (target) {
-		return showDifference(app, backup, live.key, target.object);
-	}
+	return opened;
+}
+
+/** Warns of the resources that it could not compare. Undefined if the user cancels. */
+export async function compareWithContext(
+	app: App,
+	backup: BackupCluster,
+	entry: ContextEntry,
+): Promise<Differences | undefined> {
+	const opened = await connect(app, entry);
 	const { compareClusters } = await import('../../app/kubernetes/compare-clusters.ts');
 	const title = t('Comparing {0} with {1}', backup.name, entry.context.name);
 	const differences = await withProgress(title, ({ signal }) => compareClusters(backup.opened(), opened, signal));
-	if (differences) {
-		// Not awaited, because the list stays open until the user closes it.
-		void choose(app, backup, live.key, differences);
-	}
-	return differences;
-}
-
-async function choose(app: App, backup: BackupCluster, live: string, { found, gaps }: Differences): Promise<void> {
+	const gaps = differences?.gaps ?? [];
 	if (gaps.length > 0) {
 		app.log.warn(gaps.join('\n'));
 		void window.showWarningMessage(t('{0} resources could not be compared: {1}', gaps.length, gaps[0] ?? ''));
 	}
+	return differences;
+}
+
+async function choose(app: App, backup: BackupCluster, live: string, { found }: Differences): Promise<void> {
 	if (found.length === 0) {
 		void window.showInformationMessage(t('No compared object differs from the backup.'));
 		return;

@@ -5,6 +5,7 @@ import { t } from '../../base/localize.ts';
 import { mainChangeOf } from '../../report/cause-change.ts';
 import type { FindingAction } from './finding-action.ts';
 import { findFixAction } from './fix-action.ts';
+import { restoreActions } from './restore-actions.ts';
 import type { SessionRun } from '../session.ts';
 import { logActions } from '../objects/log-actions.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
@@ -53,6 +54,7 @@ function fixActions(run: SessionRun, about: Finding | ExplainedCause): FindingAc
 		const title = count === 1 ? t('Change File') : t('Change {0} Files', count);
 		actions.push({ title, command: 'quorum.changeFiles', args: [run.source.key, findingKey(changed)] });
 	}
+	actions.push(...(isCause ? restoreActions(run, about) : []));
 	return actions.map((action, index) => (index === 0 ? { ...action, isMain: true } : action));
 }
 

@@ -10,6 +10,7 @@ import { areObjectsCurrent, healthInWords } from '../tree/cluster-words.ts';
 import { treeItem } from '../tree/item.ts';
 import { memberNodes } from '../tree/member-node.ts';
 import { noteNode } from '../tree/note-node.ts';
+import { listSnapshotRows } from '../tree/snapshots-node.ts';
 import { checksRows, connectRows, healthIcon, healthLines } from '../tree/state-rows.ts';
 import type { ClusterRow, TreeNode } from '../tree/tree-node.ts';
 import type { Sections } from './sections.ts';
@@ -75,6 +76,10 @@ export class ContextNode implements ClusterRow {
 			row: this,
 		});
 		return [...this.#linkRows().map(note => ({ ...note, key, entry })), ...sections, ...checksRows(this.#app, state)];
+	}
+
+	otherRows(): Promise<TreeNode[]> {
+		return listSnapshotRows(this.#app, this.key);
 	}
 
 	#linkRows(): TreeNode[] {

@@ -12,16 +12,18 @@ type FindFiles = () => Promise<readonly WorkspaceFile[]>;
 export interface Operation extends QuickPickItem {
 	/** Tells the gate in advance which plan comes, so that the members calculate no hash that it does not need. */
 	readonly planKind?: string;
+	/** With it, Quorum logs in to the user's hosts, to download a snapshot that can only be saved on a node. */
+	readonly savesSnapshot?: boolean | undefined;
 	plan(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined>;
 }
 
 /** Operations on the whole cluster. Their plans are loaded on first use. */
 export function clusterOperations(): Operation[] {
 	return [
-		{ label: t('Save a snapshot'), plan: state => planSnapshot(state) },
+		{ label: t('Save a snapshot'), savesSnapshot: true, plan: state => planSnapshot(state) },
 		{ label: t('Defragment all members'), planKind: 'defragment', plan: state => defragment(state) },
 		{ label: t('Compact'), plan: planCompaction },
-		{ label: t('Free space and disarm the NOSPACE alarm'), plan: resolveNospace },
+		{ label: t('Free space and disarm the NOSPACE alarm'), savesSnapshot: true, plan: resolveNospace },
 		{ label: t('Disarm an alarm'), plan: disarm },
 		{ label: t('Add a member'), plan: addMember },
 		{ label: t('Transfer leadership'), planKind: 'move-leader', plan: state => moveLeader(state) },

@@ -109,6 +109,7 @@ export function repairOperation(
 ): Operation {
 	return {
 		label: repairLabel(repair, quotaBytes).replace('…', ''),
+		savesSnapshot: repair === 'free-space' || repair === 'save-snapshot',
 		plan: async (state, findFiles) => {
 			const cluster = await import('./cluster-operations.ts');
 			const member = memberId === undefined ? undefined : await import('./member-operations.ts');

@@ -7,7 +7,7 @@ const plans = () => import('../../operations/maintenance/members.ts');
 
 export function memberOperations(id: string): Operation[] {
 	return [
-		{ label: t('Save a snapshot from this member'), plan: state => planSnapshot(state, id) },
+		{ label: t('Save a snapshot from this member'), savesSnapshot: true, plan: state => planSnapshot(state, id) },
 		{ label: t('Defragment this member'), planKind: 'defragment', plan: state => defragment(state, [id]) },
 		{ label: t('Transfer leadership to this member'), planKind: 'move-leader', plan: state => moveLeader(state, id) },
 		{ label: t('Promote this member to a voter'), plan: state => promote(state, id) },

@@ -23,14 +23,17 @@ export function defragmentEtcd(app: App, cluster?: unknown): Promise<PlanEnd | u
 }
 
 export function saveSnapshot(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
-	return perform(app, cluster, { plan: async state => (await import('./cluster-operations.ts')).planSnapshot(state) });
+	return perform(app, cluster, {
+		savesSnapshot: true,
+		plan: async state => (await import('./cluster-operations.ts')).planSnapshot(state),
+	});
 }
 
 /** Reads the state of a connection or context, creates the plan, and runs it on the cluster's page. Returns the result. */
 export async function perform(
 	app: App,
 	cluster: unknown,
-	operation: Pick<Operation, 'plan' | 'planKind'> & { readonly label?: string },
+	operation: Pick<Operation, 'plan' | 'planKind' | 'savesSnapshot'> & { readonly label?: string },
 ): Promise<PlanEnd | undefined> {
 	const target = await choosePlanTarget(app, cluster);
 	const { performOnPage } = await import('./perform-on-page.ts');

@@ -26,6 +26,7 @@ export async function operateMember(app: App, node?: unknown): Promise<PlanEnd |
 	}
 	const operation: Operation = {
 		label: chosen.label,
+		savesSnapshot: chosen.savesSnapshot,
 		// The ID of the member in a pod is known only after etcd has responded.
 		plan: async (state, ...rest) => {
 			const id = wanted ? memberNamed(state, wanted).id : await pickMember(state, chosen.label);

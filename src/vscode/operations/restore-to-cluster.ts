@@ -11,6 +11,7 @@ import {
 import { StoredCluster } from '../../backup/stored-cluster.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { ClusterChoice } from '../../kubernetes/client/open-cluster.ts';
 import { objectLabel, referenceOf } from '../../model/kubernetes.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
@@ -18,21 +19,41 @@ import { prepareUndelete, type Prepared } from '../../operations/run/kubernetes/
 import type { App } from '../app.ts';
 import { timeInWords, timeOfDeletion, type DeletionRow } from '../backups/backup-node.ts';
 import { chooseBackup } from '../backups/choose-backup.ts';
+import { chooseMissing } from '../backups/choose-missing.ts';
 import { chooseContext } from '../kubernetes/choose-context.ts';
+import { missingObjects } from '../page/command-link.ts';
 import { readRunSettings } from '../settings.ts';
 import { withProgress } from '../ui/progress.ts';
 import { runAtApiServer } from './run-plan.ts';
 
 /** `what` is a backup, or one of its deleted objects. */
-export async function restoreToCluster(app: App, what: unknown, context: unknown): Promise<PlanEnd | undefined> {
+export async function restoreToCluster(
+	app: App,
+	what: unknown,
+	context: unknown,
+	which?: unknown,
+): Promise<PlanEnd | undefined> {
 	// Only rows of deleted objects have these properties.
 	const { backupKey, deletion } = Object(what) as Partial<DeletionRow>;
 	const backup = await chooseBackup(app, backupKey ?? what);
-	let wanted = backup && (deletion ? wantedFor(deletion) : await chooseWanted(backup));
-	const entry = wanted && (await chooseContext(app, context));
-	if (!backup || !wanted || !entry) {
+	const given = deletion ? wantedFor(deletion) : which === missingObjects ? which : undefined;
+	const chosen = backup && (given ?? (await chooseWanted(backup)));
+	const entry = chosen && (await chooseContext(app, context));
+	if (!backup || !chosen || !entry) {
 		return undefined;
 	}
+	const wanted = chosen === missingObjects ? await chooseMissing(app, backup, entry) : chosen;
+	return wanted && restoreWanted(app, backup, wanted, entry);
+}
+
+/** Tries the objects in a dry run, and runs their plan on the page of the context. */
+export async function restoreWanted(
+	app: App,
+	backup: BackupCluster,
+	given: Wanted,
+	entry: ContextEntry,
+): Promise<PlanEnd | undefined> {
+	let wanted = given;
 	if (entry.workload) {
 		throw new ExpectedError(t('Add the kubeconfig of this workload cluster, and run the plan on its context.'), {
 			next: 'add-kubeconfig',
@@ -75,11 +96,12 @@ function wantedFor({ parts }: Deletion): Wanted {
 }
 
 /** Offers what the backup shows as deleted, and its namespaces at the shown moment, which may have been deleted later. */
-async function chooseWanted(cluster: BackupCluster): Promise<Wanted | undefined> {
+async function chooseWanted(cluster: BackupCluster): Promise<Wanted | typeof missingObjects | undefined> {
 	const { backup, revision } = cluster;
 	const { found } = await cluster.deletions();
 	const stored = new StoredCluster(backup.history, backup.root, revision, { showSecrets: false });
 	const items = [
+		{ label: t('Objects That the Cluster Lacks…'), wanted: missingObjects } as const,
 		...found
 			.filter(({ candidate }) => candidate)
 			.map(each => ({

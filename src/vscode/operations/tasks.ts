@@ -14,7 +14,7 @@ import type { Plan } from '../../operations/plan.ts';
 type End = Promise<PlanEnd | undefined>;
 
 export function freeSpace(app: App, cluster?: unknown): End {
-	return perform(app, cluster, { label: t('Free space'), plan: resolveNospace });
+	return perform(app, cluster, { label: t('Free space'), savesSnapshot: true, plan: resolveNospace });
 }
 
 export function transferLeadership(app: App, cluster?: unknown): End {

@@ -21,6 +21,7 @@ import type { SessionRun } from '../session.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { fileUriOf } from '../nodes/host-document.ts';
 import { findDiffLink } from '../nodes/lead-diff.ts';
+import { findTerminalOffer } from '../terminal/terminal-offer.ts';
 import { listPageActions } from './page-actions.ts';
 
 /** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
@@ -28,7 +29,7 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 	const state = app.clusters.stateOf(key);
 	const { shown, health, diagnosis, facts } = state;
 	const actions = cluster ? listPageActions(app, cluster, state) : [];
-	const links = { ...(shown && linksOf(shown)), actions };
+	const links = { ...(shown && linksOf(shown)), ...(cluster && terminalLinksOf(app, cluster)), actions };
 	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
 	const isOld = !health.isLive;
 	const controlPlane = controlPlaneOf(facts);
@@ -113,6 +114,13 @@ function linksOf(run: SessionRun): PageLinks {
 		diffOf: item => findDiffLink(run, item),
 		actionsOf: about => listCardActions(run, about),
 		compareWith: takenAt => commandLink(commands.compare, run.source.key, takenAt),
+	};
+}
+
+function terminalLinksOf(app: App, cluster: Cluster): PageLinks {
+	return {
+		terminalFor: ({ host }, command) =>
+			findTerminalOffer(app, cluster, { command, host }) && commandLink(commands.terminal, cluster.key, command, host),
 	};
 }
 

@@ -19,6 +19,9 @@ export const pageCommands = {
 	ignore: 'quorum.ignoreFinding',
 	investigate: 'quorum.investigate',
 	copy: 'quorum.copyFinding',
+	terminal: 'quorum.runInTerminal',
+	restore: 'quorum.restoreToCluster',
+	restoreObject: 'quorum.restoreObject',
 	show: 'quorum.showFinding',
 	check: 'quorum.showCheck',
 	logs: 'quorum.showLogs',
@@ -27,6 +30,9 @@ export const pageCommands = {
 
 /** The second argument of `diagnose` that also reads the hosts which the user has named for the cluster. */
 export const withKnownHosts = 'with-known-hosts';
+
+/** The third argument of `restore` that lists the objects which the cluster lacks. */
+export const missingObjects = 'missing';
 
 export function commandLink(command: string, ...args: readonly unknown[]): string {
 	return `command:${command}?${encodeURIComponent(JSON.stringify(args))}`;

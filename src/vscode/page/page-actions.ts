@@ -8,7 +8,7 @@ import { findNextRepair } from '../findings/card-actions.ts';
 import { placeLinkOf } from '../findings/finding-place.ts';
 import { findAccessAction } from '../kubernetes/etcd-access-part.ts';
 import { needsNodes, offersNodes } from '../nodes/unresponsive.ts';
-import { commandLink, pageCommands, withKnownHosts } from './command-link.ts';
+import { commandLink, missingObjects, pageCommands, withKnownHosts } from './command-link.ts';
 import { isLocalClusterStopped, isManagedCluster } from '../../procedures/find-place.ts';
 
 /** The buttons below the headline. The first is the main one: the fix, else the access that would tell more. */
@@ -54,6 +54,10 @@ function listOtherActions({ session }: App, { key, access: { kind } }: Cluster, 
 	return [
 		isRunning && (!isConnected || problem !== undefined) && action(t('Connect'), pageCommands.connect),
 		isRunning && !isManaged && !isLocalClusterStopped(facts) && action(t('Run Maintenance…'), pageCommands.maintain),
+		kind === 'backup' && {
+			label: t('Restore Missing Objects…'),
+			href: commandLink(pageCommands.restore, key, undefined, missingObjects),
+		},
 		diagnosis?.report.refused && action(t('Copy Missing RBAC Role'), pageCommands.copyRole),
 		session.previous(key) && action(t('Compare with Previous'), pageCommands.compare),
 		diagnosis && !session.early(key) && action(t('Export Report…'), pageCommands.export),

@@ -1,8 +1,6 @@
 import type { TreeItem } from 'vscode';
 import type { LiveKeys } from '../../keys/live-keys.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
-import { seenCluster, type SeenCluster } from '../../model/cluster-identity.ts';
-import { ownSnapshots } from '../../storage/analysis/own-snapshots.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { sourceOf, type Cluster, type ClusterState } from '../clusters/cluster.ts';
@@ -14,7 +12,7 @@ import { healthInWords } from './cluster-words.ts';
 import type { ContextValue } from './context-values.ts';
 import { treeItem } from './item.ts';
 import { memberNodes } from './member-node.ts';
-import { SnapshotsNode } from './snapshots-node.ts';
+import { listSnapshotRows } from './snapshots-node.ts';
 import { checksRows, connectRows, healthIcon, healthLines } from './state-rows.ts';
 import type { ClusterRow, TreeNode } from './tree-node.ts';
 
@@ -53,7 +51,7 @@ export class ClusterNode implements ClusterRow {
 	}
 
 	async otherRows(): Promise<TreeNode[]> {
-		return [...(await this.#openedKeys()), ...(await this.#snapshots())];
+		return [...(await this.#openedKeys()), ...(this.#saved ? await listSnapshotRows(this.#app, this.key) : [])];
 	}
 
 	reasonToOpen(): object | undefined {
@@ -72,27 +70,6 @@ export class ClusterNode implements ClusterRow {
 	async #openedKeys(): Promise<TreeNode[]> {
 		const keys = this.#keys;
 		return keys ? [(await import('../keys/key-nodes.ts')).keysNode(this.key, keys)] : [];
-	}
-
-	/** From local files; does not connect. */
-	async #snapshots(): Promise<TreeNode[]> {
-		if (!this.#saved) {
-			return [];
-		}
-		const { allSnapshots } = await import('../../operations/run/plans.ts');
-		const others = (await this.#app.connections.all()).filter(({ key }) => key !== this.key);
-		const own = ownSnapshots(
-			await allSnapshots(),
-			this.#seen(this.#saved),
-			others.map(each => this.#seen(each)),
-		);
-		return own.length === 0 ? [] : [new SnapshotsNode(this.key, own)];
-	}
-
-	#seen({ key, connection }: SavedConnection): SeenCluster {
-		const { facts, members, id } = this.#app.clusters.stateOf(key);
-		const known = members.length > 0 ? members : connection.endpoints.map(endpoint => ({ id: '', endpoint }));
-		return seenCluster(facts, known, id);
 	}
 
 	#stateInWords(): string[] {

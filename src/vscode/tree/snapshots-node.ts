@@ -2,9 +2,17 @@ import { env, ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
 import type { Catalogued } from '../../operations/run/plans.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { treeItem } from './item.ts';
+import { listSnapshotsOf } from './snapshots-of.ts';
 import type { TreeNode } from './tree-node.ts';
+
+/** The row of the snapshots of a connection or a context, if it has any. */
+export async function listSnapshotRows(app: App, key: string): Promise<TreeNode[]> {
+	const snapshots = await listSnapshotsOf(app, key);
+	return snapshots.length === 0 ? [] : [new SnapshotsNode(key, snapshots)];
+}
 
 export class SnapshotsNode implements TreeNode {
 	readonly #key: string;
