@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { setUp } from './setup/index.mjs';
 import { runWithNode24 } from './setup/node-modules.mjs';
 
-const usage = `npm run drill -- --lab etcd|kubeadm --seed N --count N [--exam] [--lanes N]
+const usage = `npm run drill -- --lab etcd|kubeadm --seed N --count N [--exam] [--cure] [--lanes N]
 npm run drill -- --lab etcd|kubeadm --replay [--seed N] [--exam]
 npm run drill -- --show NAME`;
 
@@ -18,7 +18,7 @@ const needs = {
 function readOptions() {
 	const [text, flag] = [{ type: 'string' }, { type: 'boolean', default: false }];
 	const { values } = parseArgs({
-		options: { lab: text, seed: text, count: text, lanes: text, show: text, exam: flag, replay: flag },
+		options: { lab: text, seed: text, count: text, lanes: text, show: text, exam: flag, cure: flag, replay: flag },
 	});
 	const readNumber = (name, least) => {
 		const value = values[name];

@@ -54,6 +54,25 @@ export interface Change {
 export interface CanaryFailure {
 	readonly canary: string;
 	readonly host?: string;
+	/** Canaries of a later stage run only if all earlier ones pass. Default: 0. */
+	readonly stage?: number;
+}
+
+/** One run of `quorum fix`. */
+export interface Fixed {
+	readonly output: string;
+	/** It has started a plan. */
+	readonly hasChanged: boolean;
+	readonly startedAt: number;
+}
+
+export interface Cure {
+	/** `calm`: there was no fault, and nothing was changed. */
+	readonly outcome: 'cured' | 'unchanged' | 'worse' | 'calm';
+	/** From the start of `quorum fix` until it had ended and the canaries had decided. */
+	readonly seconds: number;
+	readonly output: string;
+	readonly failures: readonly CanaryFailure[];
 }
 
 /** What one access has collected. */
@@ -89,6 +108,8 @@ export interface Lab {
 	readKeptData?(): Promise<CanaryFailure[]>;
 	/** By access, the fullest last. A user logs in to one of `suspects`. */
 	collect(suspects: readonly string[]): Promise<Record<string, Evidence>>;
+	/** Runs `quorum fix` over ssh, without a person. */
+	fix(): Promise<Fixed>;
 	close(): Promise<void>;
 }
 
@@ -113,4 +134,6 @@ export interface Drill {
 	/** The machine of the lab was overloaded during the diagnoses. */
 	readonly isShortOfCpu?: boolean;
 	readonly evidence: Readonly<Record<string, Evidence>>;
+	/** Only with `--cure`. */
+	readonly cure?: Cure;
 }

@@ -15,11 +15,14 @@ import { setTimeout } from 'node:timers/promises';
 import { endChild, run, start } from '../../scripts/setup/exec.mjs';
 import { makeCgroups, removeCgroup } from '../support/cgroups.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import type { Evidence, Host } from './drill.ts';
+import type { Evidence, Fixed, Host } from './drill.ts';
 import { findQuorum } from './quorum.ts';
 
 const subnet = '10.78.0';
 const path = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+/** Five changes, each with its way back. */
+const fixSeconds = '1500';
 
 export const unusedAddress = `${subnet}.99`;
 export const workstationAddress = `${subnet}.1`;
@@ -93,10 +96,25 @@ export class Machines {
 	}
 
 	recordOverSsh(flags = ''): Promise<Evidence> {
-		return this.record(
-			this,
-			`${flags} --ssh-config=${this.sshConfig} --ssh ${this.hosts.map(({ name }) => name).join(' ')}`,
-		);
+		return this.record(this, `${flags} ${this.#sshFlags}`);
+	}
+
+	/** Does what a script would: it takes the name of the cluster from a dry run, and confirms it. */
+	async fixOverSsh(flags = ''): Promise<Fixed> {
+		const state = join(this.dir, 'state-of-fix');
+		const fix = (more: string) => {
+			const command = `XDG_STATE_HOME=${state} ${findQuorum()} fix ${more} ${flags} ${this.#sshFlags}`;
+			return this.#enter(this.#workstation, ['--mount', '--net'], `${command} 2>&1 || echo "exit $?"`, '', fixSeconds);
+		};
+		const dryRun = await fix('--dry-run');
+		const cluster = /--cluster[ =](\S+)/.exec(dryRun)?.[1];
+		const startedAt = Date.now();
+		const output = cluster === undefined ? dryRun : await fix(`--unlock --yes --cluster=${cluster}`);
+		return { output, startedAt, hasChanged: existsSync(join(state, 'quorum', 'plans')) };
+	}
+
+	get #sshFlags(): string {
+		return `--ssh-config=${this.sshConfig} --ssh ${this.hosts.map(({ name }) => name).join(' ')}`;
 	}
 
 	slowLogins(): Promise<unknown> {
@@ -134,18 +152,14 @@ export class Machines {
 		return child.pid ?? 0;
 	}
 
-	#enter(pid: number, namespaces: readonly string[], script: string, input?: string): Promise<string> {
-		const shell = [
-			'env',
-			'-i',
-			`PATH=${path}`,
-			`HOME=${this.dir}`,
-			'timeout',
-			this.#deadlineSeconds,
-			'sh',
-			'-ec',
-			script,
-		];
+	#enter(
+		pid: number,
+		namespaces: readonly string[],
+		script: string,
+		input?: string,
+		seconds = this.#deadlineSeconds,
+	): Promise<string> {
+		const shell = ['env', '-i', `PATH=${path}`, `HOME=${this.dir}`, 'timeout', seconds, 'sh', '-ec', script];
 		return run('nsenter', [`--target=${pid}`, ...namespaces, ...shell], input === undefined ? {} : { input });
 	}
 

@@ -3,7 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../src/base/errors.ts';
 import { runInProcess } from '../support/run-in-process.ts';
-import type { Drill, StartLab } from './drill.ts';
+import { summarizeCures } from './cure.ts';
+import type { Change, Cure, Drill, StartLab } from './drill.ts';
 import { startEtcdLab } from './etcd/lab.ts';
 import { inTurn } from './in-turn.ts';
 import { startKubeadmLab } from './kubeadm/lab.ts';
@@ -18,7 +19,7 @@ const labs: Record<string, StartLab> = { etcd: startEtcdLab, kubeadm: startKubea
 /** A lab that an undo leaves broken, or that heals by itself, gives no answer. The drill then starts again, with other choices. */
 const maxAttempts = 3;
 
-const { lab, seed, count, exam, replay, show, lanes } = JSON.parse(process.argv[2]);
+const { lab, seed, count, exam, cure, replay, show, lanes } = JSON.parse(process.argv[2]);
 const part = exam ? 'exam' : 'practice';
 const folder = join('out', 'drills', part);
 const prefix = `${lab}-${seed === undefined ? '' : `${seed}-`}`;
@@ -45,10 +46,10 @@ if (show !== undefined && !listDrills(folder).includes(show)) {
 async function attempt(index: number, name: string, seed: string): Promise<string> {
 	const running = await inTurn(() => labs[lab](new Random(`${seed}/lab`)));
 	try {
-		const drill = await runDrill(running, { name, index, isExam: exam, seed });
+		const drill = await runDrill(running, { name, index, isExam: exam, cures: cure, seed });
 		if (isInterrupted) throw new Error('The run was interrupted.');
 		writeDrill(folder, drill);
-		return exam ? 'done' : describeDrill(drill);
+		return exam ? 'done' : [drill.cure?.outcome, describeDrill(drill)].filter(Boolean).join(': ');
 	} finally {
 		await running.close();
 	}
@@ -69,6 +70,8 @@ async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
 
 async function printScores(done: readonly string[]): Promise<void> {
 	const all: Scores[] = [];
+	const cures: Cure[] = [];
+	const left: Change[] = [];
 	for (const name of done) {
 		const drill = readDrill(folder, name);
 		const byAccess: Record<string, Scores[string]> = {};
@@ -76,9 +79,11 @@ async function printScores(done: readonly string[]): Promise<void> {
 			byAccess[access] = score(drill, await replayEvidence(evidence));
 		}
 		all.push(byAccess);
+		if (drill.cure) cures.push(drill.cure);
+		if (drill.cure?.outcome !== 'cured') left.push(...drill.faults);
 		if (!exam)
 			console.log(
-				`${name}  ${Object.values(byAccess)
+				`${name}  ${[...Object.values(byAccess), ...(drill.cure ? [drill.cure.outcome] : [])]
 					.map(each => each.padEnd(9))
 					.join(' ')}  ${describeDrill(drill)}`,
 			);
@@ -92,6 +97,15 @@ async function printScores(done: readonly string[]): Promise<void> {
 		process.exitCode = 1;
 	}
 	console.log(`\n${summarize(all).join('\n')}`);
+	if (cure && cures.length < done.length) {
+		console.error(`${done.length - cures.length} of these drills ran without --cure. Take another seed.`);
+		process.exitCode = 1;
+	}
+	if (cures.length > 0) {
+		const kinds = [...Map.groupBy(left, ({ kind }) => kind)].map(([kind, some]) => `${kind} ${some.length}`);
+		console.log(`\nFaults in the drills that are not cured: ${kinds.sort().join(', ') || 'none'}`);
+		console.log(summarizeCures(cures).join('\n'));
+	}
 }
 
 /** Prints the answer and the short report of each access, and leaves their inputs in a folder. */
@@ -110,4 +124,5 @@ async function showDrill(drill: Drill): Promise<void> {
 		const { stdout, stderr } = await runInProcess(unpackEvidence(each, join(dir, access)), join(dir, access));
 		console.log(`\n=== ${access}: ${score(drill, await replayEvidence(each))}\n${stdout}${stderr}`);
 	}
+	if (drill.cure) console.log(`\n=== quorum fix: ${drill.cure.outcome}\n${drill.cure.output}`);
 }

@@ -1,7 +1,8 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { chooseFault, countFaults, isInExam, type Choice } from './choose.ts';
-import type { CanaryFailure, Change, Drill, Lab, Target } from './drill.ts';
+import { judgeCure, type Canaries } from './cure.ts';
+import type { CanaryFailure, Change, Cure, Drill, Fixed, Lab, Target } from './drill.ts';
 import { inTurn } from './in-turn.ts';
 import { Random } from './random.ts';
 
@@ -22,6 +23,7 @@ export interface Order {
 	readonly seed: string;
 	readonly index: number;
 	readonly isExam: boolean;
+	readonly cures: boolean;
 }
 
 /** Runs one drill in a new lab. Fails if the right answer is not sure. */
@@ -31,21 +33,26 @@ export async function runDrill(lab: Lab, order: Order): Promise<Drill> {
 	const hosts = Object.fromEntries(lab.hosts.map(({ name, address }) => [name, address]));
 	const about = { name: order.name, shape: lab.shape, hosts, harmless: lab.harmless };
 	const count = countFaults(order.index);
-	return { ...about, ...(count === 0 ? await keepBusy(lab, random) : await breakLab(lab, order, count, random)) };
+	return {
+		...about,
+		...(count === 0 ? await keepBusy(lab, order, random) : await breakLab(lab, order, count, random)),
+	};
 }
 
 type Course = Omit<Drill, 'name' | 'shape' | 'hosts' | 'harmless'>;
 
-async function keepBusy(lab: Lab, random: Random): Promise<Course> {
+async function keepBusy(lab: Lab, { cures }: Order, random: Random): Promise<Course> {
 	const [activity, begin] = random.pick(Object.entries(lab.activities));
 	await begin();
 	await requireHealth(lab, activity);
 	const collected = await collect(lab, [random.pick(lab.hosts).name]);
 	await requireHealth(lab, activity);
-	return { faults: [], activity, undone: [], failures: [], isCuredByUndo: true, ...collected };
+	const fixed = cures ? await lab.fix() : undefined;
+	const cure = fixed && describeCure(fixed, Date.now(), { before: [], after: [] });
+	return { faults: [], activity, undone: [], failures: [], isCuredByUndo: true, ...collected, ...(cure && { cure }) };
 }
 
-async function breakLab(lab: Lab, { isExam }: Order, count: number, random: Random): Promise<Course> {
+async function breakLab(lab: Lab, { isExam, cures }: Order, count: number, random: Random): Promise<Course> {
 	const isFree = (target: Target) => lab.harmless.every(each => each.target !== target.name);
 	const targets = (await lab.listTargets()).filter(target => isInExam(target) === isExam && isFree(target));
 	const undone: Change[] = [];
@@ -79,13 +86,25 @@ async function breakLab(lab: Lab, { isExam }: Order, count: number, random: Rand
 	if (failures.length === 0 || (await lab.endBackOff?.())) {
 		throw new Error(`The lab changed during the diagnoses of ${faults[0].target}: ${JSON.stringify([before, after])}`);
 	}
+	const fixed = cures ? await lab.fix() : undefined;
+	const left = fixed?.hasChanged ? await awaitHealth(lab, lab.cureMs) : after;
+	const decidedAt = Date.now();
+	// The undo also shows whether the kept data is still there.
+	const lost = left.length === 0 ? [] : await undoAll(lab, all);
+	const cure = fixed && describeCure(fixed, decidedAt, { before: [...before, ...after], after: left, afterUndo: lost });
+	return { faults, undone, failures, isCuredByUndo: lost.length === 0, ...collected, ...(cure && { cure }) };
+}
+
+/** Returns the canaries that still fail. */
+async function undoAll(lab: Lab, all: readonly Injected[]): Promise<CanaryFailure[]> {
 	for (const injected of all.toReversed()) await injected.undo();
 	await setTimeout(settlingMs);
-	const lost = await awaitHealth(
-		{ healingMs: lab.healingMs, runCanaries: lab.readKeptData ?? lab.runCanaries },
-		lab.cureMs,
-	);
-	return { faults, undone, failures, isCuredByUndo: lost.length === 0, ...collected };
+	return awaitHealth({ healingMs: lab.healingMs, runCanaries: lab.readKeptData ?? lab.runCanaries }, lab.cureMs);
+}
+
+function describeCure(fixed: Fixed, decidedAt: number, canaries: Canaries): Cure {
+	const seconds = Math.round((decidedAt - fixed.startedAt) / 1000);
+	return { outcome: judgeCure(fixed, canaries), seconds, output: fixed.output, failures: canaries.after };
 }
 
 async function collect(lab: Lab, suspects: readonly string[]): Promise<Pick<Drill, 'evidence' | 'isShortOfCpu'>> {

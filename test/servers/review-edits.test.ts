@@ -27,7 +27,10 @@ describe('The review of an edit on a host with etcd', function () {
 	}
 
 	async function review(path, change) {
-		const shell = { name: host.name, run: async argv => ({ code: 0, stdout: await host.run(shellCommand(argv)), stderr: '' }) };
+		const shell = {
+			name: host.name,
+			run: async argv => ({ code: 0, stdout: await host.run(shellCommand(argv)), stderr: '' }),
+		};
 		const before = await host.run(`cat ${path}`);
 		const after = change(before);
 		assert.notEqual(after, before);
@@ -43,8 +46,18 @@ describe('The review of an edit on a host with etcd', function () {
 	for (const [what, path, change, reason] of [
 		['another data directory', variables, text => text.replace('/var/lib/etcd', '/var/lib/new'), /data directory/],
 		['a unit without the file that names the data', unitPath, text => text.replace(/Env.*\n/, ''), /data directory/],
-		['another program', unitPath, text => text.replace('/usr/local/bin/etcd', '/usr/local/bin/etcdctl'), /version|data/],
-		['a stranger in the initial cluster', variables, text => text.replace(/CLUSTER=/, '$&x=http://10.78.0.99:2380,'), /initial cluster/],
+		[
+			'another program',
+			unitPath,
+			text => text.replace('/usr/local/bin/etcd', '/usr/local/bin/etcdctl'),
+			/version|data/,
+		],
+		[
+			'a stranger in the initial cluster',
+			variables,
+			text => text.replace(/CLUSTER=/, '$&x=http://10.78.0.99:2380,'),
+			/initial cluster/,
+		],
 		['a forced cluster', variables, text => `${text}ETCD_FORCE_NEW_CLUSTER=true\n`, /force-new-cluster/],
 		['a quota below the database', variables, text => `${text}ETCD_QUOTA_BACKEND_BYTES=1000\n`, /quota/],
 	]) {
@@ -57,7 +70,10 @@ describe('The review of an edit on a host with etcd', function () {
 		assert.match(findStartObstacle(host.name, run) ?? '', /no data/);
 		const { setup } = await review(variables, text => text.replace('ectd', 'etcd'));
 		assert.equal(findStartObstacle(host.name, run, setup), undefined);
-		await assert.rejects(review(variables, text => text.replace('ectd', 'other')), /data directory/);
+		await assert.rejects(
+			review(variables, text => text.replace('ectd', 'other')),
+			/data directory/,
+		);
 	});
 
 	it('does not start a member that the cluster has removed', async () => {

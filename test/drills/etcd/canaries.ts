@@ -40,5 +40,5 @@ async function checkMembers(cluster: Cluster): Promise<CanaryFailure[]> {
 	);
 	const urls = new Set(voters.flatMap(({ clientURLs = [] }) => clientURLs));
 	const isWhole = voters.length === hosts.length && urls.size === hosts.length && reached.every(Boolean);
-	return isWhole ? [] : [{ canary: 'member list' }];
+	return isWhole ? [] : [{ canary: 'member list', stage: 1 }];
 }

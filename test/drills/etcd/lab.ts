@@ -33,6 +33,7 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 			listTargets: () => listTargets(cluster),
 			runCanaries: () => runCanaries(cluster),
 			collect: suspects => collect(cluster, suspects),
+			fix: () => machines.fixOverSsh(),
 			close: () => machines.close(),
 		};
 	} catch (error) {

@@ -2,7 +2,7 @@ import type { Evidence, Host } from '../drill.ts';
 import type { Cluster } from './cluster.ts';
 
 /** Real nodes have cores of their own. Here, reading them all at once can delay a healthy member for more than the usual 5 s. */
-const timeout = '--timeout=20s';
+export const timeout = '--timeout=20s';
 
 /** Collects what each user would have. */
 export async function collect(cluster: Cluster, suspects: readonly string[]): Promise<Record<string, Evidence>> {

@@ -8,6 +8,7 @@ import { deployments, describeDeployment, describeService, fetchFrom, keptSecret
 type Canary = readonly [name: string, host: Host | undefined, run: () => Promise<unknown>];
 
 const rolloutMs = 20_000;
+const rolloutStages = ['new Deployment', 'pod', 'Service', 'name'];
 
 async function tryAll(canaries: readonly Canary[]): Promise<CanaryFailure[]> {
 	const passed = await Promise.all(canaries.map(([, , run]) => run().catch(() => false)));
@@ -24,9 +25,11 @@ export async function runCanaries(cluster: Cluster): Promise<CanaryFailure[]> {
 		['administrator', undefined, () => cluster.request(`${shop}/pods`, { as: 'admin' })],
 		['application', undefined, async () => (await listPods(cluster, 'cart')).some(isReady)],
 	]);
+	if (first.length > 0) return first;
 	// The later ones cost more.
-	const second = first.length > 0 ? first : await tryAll(cluster.controlPlanes.map(host => useMember(cluster, host)));
-	return second.length > 0 ? second : rollOut(cluster);
+	const second = await tryAll(cluster.controlPlanes.map(host => useMember(cluster, host)));
+	if (second.length > 0) return second.map(failure => ({ ...failure, stage: 1 }));
+	return (await rollOut(cluster)).map(failure => ({ ...failure, stage: 2 + rolloutStages.indexOf(failure.canary) }));
 }
 
 /** Each API server reads from the member on its own node. */

@@ -3,7 +3,7 @@ import type { Activity, Lab } from '../drill.ts';
 import { Machines } from '../machines.ts';
 import type { Random } from '../random.ts';
 import { whileStopped } from '../targets/service.ts';
-import { collect } from './accesses.ts';
+import { collect, timeout } from './accesses.ts';
 import { watchApiServers } from './back-off.ts';
 import { readKeptData, runCanaries } from './canaries.ts';
 import { bootNodes, installCluster, type Cluster } from './cluster.ts';
@@ -34,6 +34,7 @@ export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 
 			runCanaries: () => runCanaries(cluster),
 			readKeptData: () => readKeptData(cluster),
 			collect: suspects => collect(cluster, suspects),
+			fix: () => machines.fixOverSsh(timeout),
 			close: () => machines.close(),
 		};
 	} catch (error) {

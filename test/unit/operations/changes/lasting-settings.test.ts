@@ -81,7 +81,8 @@ describe('An edit on a kubeadm node', () => {
 	});
 
 	it('warns of what acts at once and for good', () => {
-		const kubelet = line => state => void (state.files.find(({ use }) => use === 'kubelet-config').text += `\n${line}\n`);
+		const kubelet = line => state =>
+			void (state.files.find(({ use }) => use === 'kubelet-config').text += `\n${line}\n`);
 		assert.match(edit(set(api, 'event-ttl', '5m')).warnings.join(), /retention/);
 		assert.match(edit(set('etcd', 'auto-compaction-retention', '1')).warnings.join(), /retention/);
 		assert.match(edit(set('kubelet', 'eviction-hard', 'memory.available<4Gi')).warnings.join(), /eviction/);
