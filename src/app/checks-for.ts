@@ -23,6 +23,7 @@ import { kubernetesStateOf } from '../kubernetes/analysis/state.ts';
 import { refutations } from '../causes/refutations.ts';
 import { readingEvents } from '../kubernetes/events/events.ts';
 import { describeManagersOf, namingManagers } from '../kubernetes/steps/managed-steps.ts';
+import { repairingRoles } from '../kubernetes/steps/role-steps.ts';
 import { logCauses } from '../causes/of-logs.ts';
 import { logChecks } from '../logs/checks/index.ts';
 import { hasKubernetes, type Rules } from './rules.ts';
@@ -92,7 +93,7 @@ export function* chooseRules(
 		emptyFounders: findEmptyFounders(facts),
 		stopsWorkload: findings => stopsWorkload(facts, findings),
 		describeManagers: (cause, findings) => describeManagersOf(facts, cause, findings),
-		writer: namingManagers(writer, facts),
+		writer: namingManagers(repairingRoles(writer, facts), facts),
 		limits: findAccessLimits(collected),
 		notes: [
 			...(set ? [t('This report is about the etcd in StatefulSet {0}.', labelOfSet(set))] : []),

@@ -20,7 +20,7 @@ export function withAnchorsOfCauses(
 		);
 		for (const finding of anchors.size > 0 ? findings : []) {
 			const anchor = finding.subject.kind === 'object' && anchors.get(keyOf(finding.subject));
-			if (anchor && !finding.anchor) {
+			if (anchor && (!finding.anchor || anchor.replacement)) {
 				known.set(findingKey(finding), anchor);
 			}
 		}

@@ -52,7 +52,15 @@ export function writeSteps(given: readonly Step[], writer: CommandWriter = witho
 }
 
 function writeStep(given: Step, write: (call: Call) => Written): ActionStep[] {
-	const { calls = [], byHand, intent: _intent, keeps: _keeps, startsProgram: _startsProgram, ...rest } = given;
+	const {
+		calls = [],
+		byHand,
+		intent: _intent,
+		keeps: _keeps,
+		startsProgram: _starts,
+		denied: _denied,
+		...rest
+	} = given;
 	const step = discardsData(given) ? { ...rest, discardsData: true as const } : rest;
 	const alternative = byHand?.flatMap(each => writeStep(each, write));
 	const commands: ActionStep[] = [];

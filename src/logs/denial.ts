@@ -1,11 +1,8 @@
 import { t } from '../base/localize.ts';
-import { kubectl, manual, type ManualStep } from '../model/action.ts';
+import { kubectl, manual, type DeniedRequest, type ManualStep } from '../model/action.ts';
 
 /** A request of a part of Kubernetes that its built-in role should allow. */
-export interface Denial {
-	readonly user: string;
-	readonly verb: string;
-	readonly resource: string;
+export interface Denial extends DeniedRequest {
 	readonly role: string;
 }
 
@@ -39,7 +36,7 @@ export function describeDenial({ user, verb, resource, role }: Denial): string {
 }
 
 /** One step for the whole cluster. */
-export function restoreRole({ role, user }: Denial): ManualStep {
+export function restoreRole({ role, user, verb, resource }: Denial): ManualStep {
 	const text = t(
 		'Check that the ClusterRole {0} has its rules, and that a ClusterRoleBinding gives it to {1}. Restore what is missing from a cluster of the same version.',
 		role,
@@ -49,5 +46,5 @@ export function restoreRole({ role, user }: Denial): ManualStep {
 		kubectl('get', 'clusterrole', role, '--output=yaml'),
 		kubectl('get', 'clusterrolebindings', '--output=wide'),
 	];
-	return manual(text, { calls });
+	return manual(text, { calls, denied: { user, verb, resource } });
 }

@@ -32,12 +32,21 @@ export interface Intent {
 	readonly component?: string;
 }
 
+/** A request that the API server has denied to a component. */
+export interface DeniedRequest {
+	readonly user: string;
+	readonly verb: string;
+	readonly resource: string;
+}
+
 /** A step as a cause describes it: for an etcd that the user runs. */
 export interface Step extends StepBase {
 	readonly calls?: readonly Call[] | undefined;
 	readonly host?: string | undefined;
 	readonly byHand?: readonly Step[] | undefined;
 	readonly intent?: Intent;
+	/** The step is to allow this request again. If the roles of the cluster show how, their repair replaces it. */
+	readonly denied?: DeniedRequest;
 	/** It makes a program of a host run, by any means. Its commands are already those of that host. */
 	readonly startsProgram?: true;
 	/** For a step that discards data: who has the better copy, if not the other voters. Empty for a backup, or if nothing is kept. */

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { flag, number, schemaOf, text, texts, type Infer } from '../base/schema.ts';
 import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
 import { diagnoseActionShape } from './changes/diagnosis-shape.ts';
+import { objectActionShape, objectConditionShape, type ObjectCondition } from './changes/object-step.ts';
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
 
@@ -49,6 +50,7 @@ export const actionShape = v.variant('kind', [
 	sshActionShape,
 	fileAction,
 	kubernetesActionShape,
+	objectActionShape,
 	diagnoseActionShape,
 	v.object({ kind: v.literal('manual'), instructions: texts }),
 ]);
@@ -107,7 +109,8 @@ export interface AllOf {
 	readonly conditions: readonly Condition[];
 }
 
-export type Condition = EtcdCondition | SshCondition | LogCondition | FileCondition | KubernetesCondition | AllOf;
+export type Condition =
+	EtcdCondition | SshCondition | LogCondition | FileCondition | KubernetesCondition | ObjectCondition | AllOf;
 const inner: v.GenericSchema<Condition> = v.lazy(() => conditionShape);
 export const conditionShape = schemaOf<Condition>()(
 	v.variant('kind', [
@@ -116,6 +119,7 @@ export const conditionShape = schemaOf<Condition>()(
 		logCondition,
 		fileCondition,
 		kubernetesConditionShape,
+		objectConditionShape,
 		v.object({ kind: v.literal('all'), conditions: v.array(inner) }),
 	]),
 );

@@ -1,5 +1,6 @@
 import { formatBytes } from '../base/bytes.ts';
 import { t } from '../base/localize.ts';
+import { objectConditionInWords } from './changes/object-step.ts';
 import type { EtcdQuestion, MemberRef } from './etcd-call.ts';
 import { kubernetesConditionInWords } from './kubernetes-step.ts';
 import type { Condition, LogCondition } from './plan.ts';
@@ -15,6 +16,8 @@ export function conditionInWords(condition: Condition): string {
 			return logInWords(condition);
 		case 'kubernetes':
 			return kubernetesConditionInWords(condition);
+		case 'object':
+			return objectConditionInWords(condition);
 		case 'all':
 			return condition.conditions.map(conditionInWords).join('; ');
 		case 'file':

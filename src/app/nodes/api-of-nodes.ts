@@ -34,15 +34,7 @@ export async function openApi(
 	options: DiagnoseOptions & Sampling,
 	host: KubernetesHost,
 ): Promise<NodeProbes> {
-	const admins = nodes.flatMap(node => {
-		const admin = adminOfHost(node.state);
-		const responds = ['ok', 'denied'].includes(admin?.kubeconfig.health?.outcome ?? '');
-		return admin ? [{ node, ...admin, rank: 2 * Number(admin.isUsable) + Number(responds) }] : [];
-	});
-	const [best] = admins.toSorted((a, b) => b.rank - a.rank);
-	if (best === undefined) {
-		throw new ExpectedError(t('No kubeconfig of an administrator could be read on these hosts.'));
-	}
+	const best = chooseAdmin(nodes);
 	const cluster = await openFrom(best.node, best.kubeconfig, options.timeoutMs, host);
 	const { client, close } = cluster;
 	const asking = confirmHealth(client, options.timeoutMs, host.signal);
@@ -58,6 +50,22 @@ export async function openApi(
 		return { probes: { ...probesOf(cluster, options), ...own }, close };
 	}
 	return { probes: own, gap: health instanceof ExpectedError ? health.message : undefined, close };
+}
+
+/** The node whose kubeconfig of the administrator is most likely to work. Throws `ExpectedError` if none has one. */
+export function chooseAdmin<Node extends Pick<OpenNode, 'state'>>(
+	nodes: readonly Node[],
+): { readonly node: Node; readonly kubeconfig: HostKubeconfig } {
+	const admins = nodes.flatMap(node => {
+		const admin = adminOfHost(node.state);
+		const responds = ['ok', 'denied'].includes(admin?.kubeconfig.health?.outcome ?? '');
+		return admin ? [{ node, ...admin, rank: 2 * Number(admin.isUsable) + Number(responds) }] : [];
+	});
+	const [best] = admins.toSorted((a, b) => b.rank - a.rank);
+	if (best === undefined) {
+		throw new ExpectedError(t('No kubeconfig of an administrator could be read on these hosts.'));
+	}
+	return best;
 }
 
 /** Without the client certificate, TLS ends on this machine, so that the certificate of the server is visible. */
@@ -100,13 +108,22 @@ function probesOf(cluster: OpenCluster, options: DiagnoseOptions & Sampling): Pa
 
 async function openFrom(
 	{ name, remote }: OpenNode,
-	{ path, server }: HostKubeconfig,
+	kubeconfig: HostKubeconfig,
 	timeoutMs: number,
 	{ env }: KubernetesHost,
 ): Promise<OpenCluster> {
-	if (!remote) {
-		return openCluster({ file: path }, { env, ...limitsOf(timeoutMs) });
-	}
+	return remote
+		? openThroughNode(name, remote, kubeconfig, timeoutMs)
+		: openCluster({ file: kubeconfig.path }, { env, ...limitsOf(timeoutMs) });
+}
+
+/** TLS ends on the node, so that the key of its kubeconfig stays there. */
+export async function openThroughNode(
+	name: string,
+	remote: NonNullable<OpenNode['remote']>,
+	{ path, server }: Pick<HostKubeconfig, 'path' | 'server'>,
+	timeoutMs: number,
+): Promise<OpenCluster> {
 	const url = URL.parse(server ?? '');
 	if (!url || !/^https?:$/.test(url.protocol)) {
 		throw new ExpectedError(t('Cluster "{0}" has no valid server URL.', path));

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
-import { manualCause } from '../../engine/cause.ts';
+import { cause } from '../../engine/cause.ts';
 import { describeDenial, restoreRole } from '../../logs/denial.ts';
 import { nameFault } from '../../logs/fault-names.ts';
 import { withoutFields } from '../../logs/logged-errors.ts';
@@ -9,20 +9,20 @@ import { kubectl, manual, type ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { findLostAccess, type LostAccess } from '../../kubernetes/analysis/components/lost-access.ts';
-import { roleFacts } from '../../kubernetes/analysis/components/restored-roles.ts';
 import { runningLogFacts } from '../../kubernetes/analysis/components/running-logs.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../../kubernetes/analysis/dependents.ts';
 import { dnsServersOf } from '../../kubernetes/analysis/dns.ts';
+import { roleRepairFacts } from '../../kubernetes/analysis/roles/role-repair.ts';
 import { deploymentsWithoutPods } from '../../kubernetes/analysis/workloads/silent-workloads.ts';
 
 const ownChecks = ['kubernetes/api-access-fails', 'host/error-recurs'] as const;
 
 /** kube-proxy, CoreDNS or a built-in controller runs, but its log shows that it is denied, or does not reach the API server. */
-export default manualCause({
+export default cause({
 	id: 'kubernetes/component-without-access',
 	title: 'Controller or add-on has no access to the API server',
 	needs: ['now'],
-	uses: [...dependencyFacts, ...runningLogFacts, ...roleFacts],
+	uses: [...dependencyFacts, ...runningLogFacts, ...roleRepairFacts],
 	acceptsPartial: true,
 	explains: [...dependentChecks, ...ownChecks],
 	*find(facts, findings) {

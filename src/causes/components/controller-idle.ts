@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
+import { allNamesOf } from '../../base/name-list.ts';
 import { cause } from '../../engine/cause.ts';
-import { kubectl, manual, type Step } from '../../model/action.ts';
+import { manual, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { backendOf } from '../../kubernetes/analysis/backends.ts';
@@ -13,14 +14,24 @@ import {
 import { lookUp, namedOf } from '../../kubernetes/analysis/lookup.ts';
 import { flagAnchor } from '../../kubernetes/analysis/problem.ts';
 import { isPodReady } from '../../kubernetes/analysis/recovery.ts';
+import {
+	createBinding,
+	describeRoleFault,
+	findRoleRepair,
+	roleRepairFacts,
+} from '../../kubernetes/analysis/roles/role-repair.ts';
 import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
 import { deploymentsWithoutPods, isUnobserved } from '../../kubernetes/analysis/workloads/silent-workloads.ts';
 import { retryCreation } from '../../kubernetes/steps/object-steps.ts';
+import { objectChangeStep, withoutChanges } from '../../kubernetes/steps/change-steps.ts';
+import { listRoleSteps } from '../../kubernetes/steps/role-steps.ts';
 import { covers, textOf, type KubeObject } from '../../model/kubernetes.ts';
 
 /** Objects that wait for the controller of `kind`. */
 interface UndoneWork {
 	readonly kind: string;
+	/** What it has to create. */
+	readonly resource: string;
 	readonly idle: readonly KubeObject[];
 	readonly effect: string;
 	readonly retry: readonly Step[];
@@ -31,7 +42,7 @@ export default cause({
 	id: 'kubernetes/controller-idle',
 	title: 'Controller does not do its work',
 	needs: ['now'],
-	uses: [...dependencyFacts, 'clusterRoleBindings'],
+	uses: [...dependencyFacts, ...roleRepairFacts],
 	acceptsPartial: true,
 	explains: [...dependentChecks, 'host/error-recurs', 'kubernetes/api-access-fails'],
 	isFallback: true,
@@ -43,24 +54,7 @@ export default cause({
 		const { kind, idle, effect, retry } = work;
 		const { findings: explains, links } = dependentsOf(facts, findings, idle);
 		const controller = kind.toLowerCase();
-		const account = `${controller}-controller`;
-		const role = `system:controller:${account}`;
-		const bindings = facts.clusterRoleBindings?.objects.map(({ metadata }) => metadata.name) ?? [];
-		const isUnbound =
-			covers(facts.clusterRoleBindings) &&
-			bindings.some(name => name.startsWith('system:controller:')) &&
-			!bindings.includes(role);
-		const bind = manual(t('Create the binding again. An API server also does that when it starts.'), {
-			calls: [
-				kubectl(
-					'create',
-					'clusterrolebinding',
-					role,
-					`--clusterrole=${role}`,
-					`--serviceaccount=kube-system:${account}`,
-				),
-			],
-		});
+		const lost = findLostPermission(work, facts);
 		const inspect = manual(
 			t(
 				'Search the log of kube-controller-manager for "{0}", and check its flag --controllers. On a managed cluster, contact the provider.',
@@ -70,23 +64,49 @@ export default cause({
 		const anchor = flagAnchor('kube-controller-manager', 'controllers');
 		const sign = explains.find(({ check }) => check === 'kubernetes/pods-not-created');
 		yield {
-			...(isUnbound && { variant: { fault: 'permission-denied' } }),
+			...(lost && { variant: { fault: 'permission-denied' } }),
 			effect,
-			because: isUnbound
-				? t('the {0} controller has lost its permissions: the ClusterRoleBinding {1} does not exist', kind, role)
+			because: lost
+				? t('the {0} controller has lost its permissions: {1}', kind, lost.reason)
 				: t('the {0} controller of kube-controller-manager does not create them', kind),
 			evidence: sign ? [sign.message, ...links] : links,
-			action: isUnbound ? [bind, ...retry] : [inspect],
+			action: lost ? [...lost.steps, ...retry] : [inspect],
 			impact: 'workloads',
 			layer: 'controllers',
-			isFallback: !isUnbound,
-			isProved: isUnbound,
-			misses: kind === 'EndpointSlice' && !isUnbound ? [{ program: 'kube-controller-manager' }] : [],
-			...(!isUnbound && { anchor }),
-			explains: [...explains, ...(isUnbound ? findings.filter(isOfManager) : [])],
+			isFallback: !lost,
+			isProved: lost !== undefined,
+			misses: kind === 'EndpointSlice' && !lost ? [{ program: 'kube-controller-manager' }] : [],
+			...(!lost && { anchor }),
+			explains: [...explains, ...(lost ? findings.filter(isOfManager) : [])],
 		};
 	},
 });
+
+/** Without a known version, only a missing binding shows, and a person decides. */
+function findLostPermission(
+	{ kind, resource }: UndoneWork,
+	facts: Partial<Facts>,
+): { readonly reason: string; readonly steps: readonly Step[] } | undefined {
+	const name = `${kind.toLowerCase()}-controller`;
+	const repair = findRoleRepair({ user: `system:serviceaccount:kube-system:${name}`, verb: 'create', resource }, facts);
+	if (repair) {
+		return { reason: allNamesOf(repair.changes.map(describeRoleFault)), steps: listRoleSteps(repair) };
+	}
+	const role = `system:controller:${name}`;
+	const bindings = facts.clusterRoleBindings?.objects.map(({ metadata }) => metadata.name) ?? [];
+	const isUnbound =
+		covers(facts.clusterRoleBindings) &&
+		bindings.some(each => each.startsWith('system:controller:')) &&
+		!bindings.includes(role);
+	const change = createBinding({
+		name: role,
+		role,
+		subject: { kind: 'ServiceAccount', namespace: 'kube-system', name },
+	});
+	return isUnbound
+		? { reason: describeRoleFault(change), steps: [withoutChanges(objectChangeStep(change))] }
+		: undefined;
+}
 
 function findMissingPods(facts: Partial<Facts> & Pick<Facts, 'now'>): UndoneWork | undefined {
 	const idle = deploymentsWithoutPods(facts, facts.now);
@@ -94,7 +114,9 @@ function findMissingPods(facts: Partial<Facts> & Pick<Facts, 'now'>): UndoneWork
 		return undefined;
 	}
 	return {
-		kind: idle.some(isUnobserved) ? 'Deployment' : 'ReplicaSet',
+		...(idle.some(isUnobserved)
+			? { kind: 'Deployment', resource: 'replicasets' }
+			: { kind: 'ReplicaSet', resource: 'pods' }),
 		idle,
 		effect: t('Pods of {0} are missing', workloadsInWords(idle.map(namedOf))),
 		retry: retryCreation(idle.map(namedOf), facts.now),
@@ -128,6 +150,7 @@ function findMissingEndpoints(
 	}
 	return {
 		kind: 'EndpointSlice',
+		resource: 'endpointslices',
 		idle,
 		effect: t('The endpoints of {0} are missing', workloadsInWords(idle.map(namedOf))),
 		retry: [],

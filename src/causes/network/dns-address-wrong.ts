@@ -2,12 +2,19 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { isOfMachine } from '../../host/reasons/explain-host.ts';
-import { manual } from '../../model/action.ts';
+import { kubectl, manual, type ManualStep } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
 import { findSuspects } from '../../kubernetes/analysis/applications/container-fault.ts';
 import { findCrash } from '../../kubernetes/analysis/applications/exit-faults.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../../kubernetes/analysis/dependents.ts';
-import { findWrongDns } from '../../kubernetes/analysis/dns-of-nodes.ts';
+import {
+	findConfiguredDns,
+	findWrongDns,
+	isSetEverywhere,
+	type WrongDns,
+} from '../../kubernetes/analysis/dns-of-nodes.ts';
 import { nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { onObject } from '../../kubernetes/steps/object-steps.ts';
 
 const wrongAddress = 'kubernetes/address-without-service';
 
@@ -17,7 +24,7 @@ export default manualCause({
 	title: 'Pods get a wrong address for DNS',
 	isProved: true,
 	needs: ['hosts', 'services', 'pods', 'now'],
-	uses: [...dependencyFacts, 'podLogs'],
+	uses: [...dependencyFacts, 'podLogs', 'kubeadmConfig'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, wrongAddress],
 	*find(facts, findings) {
@@ -37,10 +44,7 @@ export default manualCause({
 				effect: t('New pods on {0} cannot resolve names', where),
 				because: t('clusterDNS is {0}, but the Service kube-dns has {1}', address, expected),
 				evidence: [t('No Service has the address {0}.', address)],
-				action: [
-					manual(t('On {0}, set clusterDNS to {1}, and restart the kubelet.', where, expected)),
-					manual(t('Then replace the pods that cannot resolve names: a pod keeps the address that it started with.')),
-				],
+				action: isSetEverywhere(address, machines, facts) ? moveService(address) : moveKubelets(first, where, facts),
 				impact: 'workloads',
 				layer: 'kubelet',
 				location,
@@ -49,3 +53,38 @@ export default manualCause({
 		}
 	},
 });
+
+/** No kubelet and no pod has to restart. */
+function moveService(address: string): ManualStep[] {
+	const service = { kind: 'Service', namespace: 'kube-system', name: 'kube-dns' };
+	return [
+		manual(
+			t(
+				'All kubelets use {0}. Save the Service as kube-dns.yaml, and set clusterIP and clusterIPs to this address there.',
+				address,
+			),
+			{
+				calls: [onObject('get', service, '--output=yaml')],
+			},
+		),
+		manual(t('Create the Service again from that file, because its address cannot be changed.'), {
+			calls: [kubectl('replace', '--force', '--filename=kube-dns.yaml')],
+		}),
+	];
+}
+
+function moveKubelets({ expected }: WrongDns, where: string, facts: Partial<Facts>): ManualStep[] {
+	const configMap = { kind: 'ConfigMap', namespace: 'kube-system', name: 'kubelet-config' };
+	const inConfigMap = manual(
+		t(
+			'Also set clusterDNS to {0} in the ConfigMap kubelet-config. kubeadm uses it at each join and upgrade.',
+			expected,
+		),
+		{ calls: [onObject('edit', configMap)] },
+	);
+	return [
+		manual(t('On {0}, set clusterDNS to {1}, and restart the kubelet.', where, expected)),
+		...((findConfiguredDns(facts) ?? expected) === expected ? [] : [inConfigMap]),
+		manual(t('Then replace the pods that cannot resolve names: a pod keeps the address that it started with.')),
+	];
+}

@@ -1,7 +1,8 @@
 import { t } from '../../base/localize.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
-import { manualCause } from '../../engine/cause.ts';
-import type { ManualStep } from '../../model/action.ts';
+import { cause } from '../../engine/cause.ts';
+import type { Step } from '../../model/action.ts';
+import { withReplacement } from '../../model/anchor.ts';
 import type { Finding } from '../../model/finding.ts';
 import { fieldOf, type KubeObject } from '../../model/kubernetes.ts';
 import { findSuspects } from '../../kubernetes/analysis/applications/container-fault.ts';
@@ -29,7 +30,9 @@ import { etcdSetsIn } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts
 import { keyOf, namedOf, topWorkload, type Named } from '../../kubernetes/analysis/lookup.ts';
 import { controllerOf } from '../../kubernetes/analysis/owners.ts';
 import { isRunning } from '../../kubernetes/analysis/pods.ts';
+import { findBadRollout, type BadRollout } from '../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { joinSteps, maxJoined, repairPod, shortName } from '../../kubernetes/steps/object-steps.ts';
+import { describeRollout, rollBackFirst } from '../../kubernetes/steps/rollout-steps.ts';
 
 const variants = {
 	probe: () => ({ id: 'kubernetes/probe-does-not-pass', title: t('A probe of a container fails') }),
@@ -62,18 +65,19 @@ interface Failure extends Suspect {
 	/** Those of `findings` that are about the pods themselves. */
 	readonly ofPods: readonly Finding[];
 	readonly links: readonly string[];
+	readonly rollout?: BadRollout | undefined;
 }
 
 /**
  * A container keeps restarting, is not ready or cannot start. The cause names its probe, its memory limit, its command or the
  * last error in its log. It recognizes a port that two containers use, and an address that no Service has.
  */
-export default manualCause({
+export default cause({
 	id: 'kubernetes/container-fails',
 	title: 'A container crashes or does not start',
 	variants: () => Object.values(variants).map(each => each()),
 	needs: ['pods', 'now'],
-	uses: [...dependencyFacts, 'podLogs'],
+	uses: [...dependencyFacts, 'podLogs', 'replicaSets'],
 	acceptsPartial: true,
 	explains: dependentChecks,
 	*find(facts, findings) {
@@ -147,11 +151,19 @@ function judgeBest(
 	return undefined;
 }
 
-function explain(first: Failure, all: readonly Failure[], facts: ApplicationFacts): Proposed<ManualStep> {
+function explain(first: Failure, all: readonly Failure[], facts: ApplicationFacts): Proposed {
 	const { kind, effect, because, isVague = false, service, needsDns } = first.fault;
 	const workloads = [...new Map(all.map(({ workload }) => [keyOf(workload), workload])).values()];
-	const shown = all.slice(0, maxJoined);
-	const anchorOf = ({ pod, status, fault }: Failure) => containerAnchor(facts, pod, status.name, ...fault.field);
+	// A Service or DNS that fails is no fault of the new revision.
+	const shown = all
+		.slice(0, maxJoined)
+		.map(each =>
+			each.fault.service || each.fault.needsDns ? each : { ...each, rollout: findBadRollout(facts, each.pod) },
+		);
+	const anchorOf = ({ pod, status, fault }: Failure) => {
+		const found = containerAnchor(facts, pod, status.name, ...fault.field);
+		return found && withReplacement(found, fault.replacement);
+	};
 	const anchor = anchorOf(first);
 	const [ofPods, ids] = [all.flatMap(each => each.ofPods), Object.values(variants).map(each => each().id)];
 	return {
@@ -186,12 +198,20 @@ function explainsService({ findings }: Candidate, service: KubeObject | undefine
 	return service !== undefined && findings.some(each => isAbout(each, keyOf(service)));
 }
 
-function describe({ pod, status, fault }: Failure): string[] {
-	return [t('Pod {0}, container {1}: {2}', shortName(pod), status.name, fault.detail), ...(fault.evidence ?? [])];
+function describe({ pod, status, fault, rollout }: Failure): string[] {
+	return [
+		t('Pod {0}, container {1}: {2}', shortName(pod), status.name, fault.detail),
+		...(fault.evidence ?? []),
+		...(rollout ? describeRollout(rollout) : []),
+	];
 }
 
-function listSteps({ pod, status, fault }: Failure, facts: ApplicationFacts): ManualStep[] {
+function listSteps({ pod, status, fault, rollout }: Failure, facts: ApplicationFacts): Step[] {
 	const own = fault.steps();
+	// A known value keeps the rest of the new revision.
+	if (rollout && !own.some(({ changes }) => changes)) {
+		return rollBackFirst([rollout], own);
+	}
 	const log = { container: status.name, isPrevious: fault.effect === 'restarts' && isRunning(status) };
 	return own.length === 0 || fault.isVague
 		? [...own, ...(fault.effect === 'cannot-start' ? [] : repairPod(facts, pod, { log }))]

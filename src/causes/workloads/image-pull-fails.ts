@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
-import { manualCause } from '../../engine/cause.ts';
+import { cause } from '../../engine/cause.ts';
 import { registryOf } from '../../logs/pull-reasons.ts';
-import type { ManualStep } from '../../model/action.ts';
+import type { Step } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
 import type { Finding } from '../../model/finding.ts';
 import { fieldOf, itemsOf, numberOf, textOf } from '../../model/kubernetes.ts';
@@ -16,17 +16,21 @@ import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from '../
 import { aboutNode, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
 import { componentOf, containerStatusesOf, controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { findMissingSecrets, withoutOtherContainers } from '../../kubernetes/analysis/workloads/pull-findings.ts';
+import { controllerOf } from '../../kubernetes/analysis/owners.ts';
+import { listBadRollouts, type BadRollout } from '../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { eventsOf } from '../../kubernetes/events/events.ts';
 import { pullSteps, type PullGroup } from '../../kubernetes/steps/image-pull-steps.ts';
+import { maxJoined } from '../../kubernetes/steps/object-steps.ts';
+import { describeRollout, listImageAnchors, rollBackFirst } from '../../kubernetes/steps/rollout-steps.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
 import type { Installation } from '../../procedures/installation.ts';
 
 /** Pods wait for an image that cannot be pulled. There is one cause for each registry and reason. */
-export default manualCause({
+export default cause({
 	id: 'kubernetes/image-pull-fails',
 	title: 'Image cannot be pulled',
 	needs: ['pods'],
-	uses: [...dependencyFacts, 'secrets'],
+	uses: [...dependencyFacts, 'secrets', 'replicaSets'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, ...nodeSymptoms, 'kubernetes/reference-missing'],
 	*find(facts, findings) {
@@ -42,10 +46,14 @@ export default manualCause({
 		for (const group of groupsOf(others, isMissing)) {
 			const follow = dependentsOf(facts, ofWorkloads, group.pulls.flatMap(brokenBy));
 			const explanation = explain(group, facts, running, installationOf(facts));
+			const pods = group.pulls.flatMap(({ pod, container }) => (container ? [pod] : []));
+			const rollouts = listBadRollouts(facts, pods, /^image/).slice(0, maxJoined);
 			yield {
 				...explanation,
 				effect: effectOf(group, follow.workloads, facts),
-				evidence: [...explanation.evidence, ...follow.links],
+				evidence: [...rollouts.flatMap(describeRollout), ...explanation.evidence, ...follow.links],
+				anchors: rollouts.flatMap(listImageAnchors),
+				action: withRollBacks(explanation.action, rollouts, group),
 				explains: [...withoutOtherContainers(follow.findings, group), ...findMissingSecrets(findings, group, facts)],
 			};
 		}
@@ -70,6 +78,14 @@ export default manualCause({
 		}
 	},
 });
+
+/** After a rollback, no pod waits for the image, so only the remedy for the new revision is left. */
+function withRollBacks(steps: readonly Step[], rollouts: readonly BadRollout[], { pulls }: PullGroup): readonly Step[] {
+	const owners = new Set(pulls.map(({ pod }) => controllerOf(pod)?.uid));
+	return rollouts.length === owners.size
+		? rollBackFirst(rollouts, steps.slice(0, 1))
+		: [...rollBackFirst(rollouts, []), ...steps];
+}
 
 /** Without the sandbox image, no pod of the node gets its network. */
 function brokenBy({ pod, container }: FailedPull): (Named | string)[] {
@@ -144,7 +160,7 @@ function explain(
 	lists: Lists,
 	running: ReturnType<typeof nodesByImage>,
 	at: Installation,
-): Explanation<ManualStep> {
+): Explanation {
 	const { pulls, registry, reason, secrets, lacksSecrets } = group;
 	const [first] = pulls;
 	const images = [...new Set(pulls.map(({ image }) => image))];
@@ -206,7 +222,7 @@ function explain(
 		(others.length > 0 && reason?.rule.fault === 'connection') ||
 		reason?.rule.id === 'platform';
 	const anchor = imageAnchor(first, lists);
-	const explanation: Explanation<ManualStep> = {
+	const explanation: Explanation = {
 		because:
 			isOfNodes && failing.size > 0
 				? t('{0} cannot be pulled on {1}: {2}', what, nodes, why)

@@ -5,7 +5,11 @@ import { findKeptOff, hasWaited } from '../../kubernetes/analysis/applications/k
 import { templateAnchor } from '../../kubernetes/analysis/applications/template-anchor.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, podsInWords } from '../../kubernetes/analysis/dependents.ts';
 import { keyOf } from '../../kubernetes/analysis/lookup.ts';
+import { listBadRollouts } from '../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { joinSteps, maxJoined } from '../../kubernetes/steps/object-steps.ts';
+import { describeRollout, rollBackFirst } from '../../kubernetes/steps/rollout-steps.ts';
+
+const placingField = /^(?:nodeSelector|affinity|resources)$/;
 
 /**
  * The scheduler finds no node for pods, because of cordoned nodes, a taint, a selector, an affinity, a host port, the place of a
@@ -16,7 +20,7 @@ export default cause({
 	title: 'No node accepts the pods',
 	isProved: true,
 	needs: ['pods', 'now'],
-	uses: dependencyFacts,
+	uses: [...dependencyFacts, 'replicaSets'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, 'kubernetes/node-cordoned', 'kubernetes/node-full', 'kubernetes/node-uninitialized'],
 	*find(facts, findings) {
@@ -32,15 +36,20 @@ export default cause({
 					each.obstacle.field ? templateAnchor(facts, each.pod, ...each.obstacle.field) : [],
 				);
 				const shown = distinct.slice(0, maxJoined).map(each => each.obstacle);
+				// A rollout needs room for one more pod, which is no fault of its template.
+				const field = obstacle.isPassing ? undefined : obstacle.field?.find(step => placingField.test(String(step)));
+				const rollouts = field ? listBadRollouts(facts, pods, new RegExp(`^${field}$`)).slice(0, maxJoined) : [];
+				const steps = joinSteps(shown.map(({ step }) => step));
 				yield {
 					effect: t('{0} cannot be scheduled', podsInWords(workloads)),
 					because: obstacle.because,
 					evidence: [
 						t('{0}: {1}', keyOf(pod), wholeMessage(message)),
 						...new Set(shown.flatMap(({ evidence = [] }) => evidence)),
+						...rollouts.flatMap(describeRollout),
 						...links,
 					],
-					action: joinSteps(shown.map(({ step }) => step)),
+					action: rollouts.length > 0 ? rollBackFirst(rollouts, steps) : steps,
 					// Jobs that wait for room are a queue.
 					impact: workloads.every(({ kind }) => kind.endsWith('Job')) ? 'load' : 'workloads',
 					layer: 'controllers',

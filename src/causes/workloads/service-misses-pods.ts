@@ -1,9 +1,10 @@
 import { t } from '../../base/localize.ts';
 import type { Proposed } from '../../engine/candidate.ts';
-import { manualCause } from '../../engine/cause.ts';
-import { manual, type ManualStep } from '../../model/action.ts';
+import { cause } from '../../engine/cause.ts';
+import { manual, type Step } from '../../model/action.ts';
+import { withReplacement } from '../../model/anchor.ts';
 import type { Anchor, Finding } from '../../model/finding.ts';
-import { jsonEntriesOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { findNearMiss, findPortMisses } from '../../kubernetes/analysis/applications/service-match.ts';
 import { findClient } from '../../kubernetes/analysis/applications/service-users.ts';
 import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts';
@@ -18,6 +19,7 @@ import { lookUp, namedOf, type Lists } from '../../kubernetes/analysis/lookup.ts
 import { fieldAnchor } from '../../kubernetes/analysis/problem.ts';
 import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
 import { joinSteps, maxJoined, onObject, shortName } from '../../kubernetes/steps/object-steps.ts';
+import { correctPort, correctSelector } from '../../kubernetes/steps/service-steps.ts';
 
 const [noEndpoints, portMismatch] = [
 	'kubernetes/service-without-endpoints',
@@ -32,7 +34,7 @@ interface Miss {
 	readonly service: KubeObject;
 	readonly because: string;
 	readonly evidence?: string;
-	readonly step: ManualStep;
+	readonly step: Step;
 	readonly anchor: Anchor;
 	readonly grade: 'certain' | 'likely' | 'scaled';
 }
@@ -42,7 +44,7 @@ interface Miss {
  * the ports of its pods. A container can listen on a port that it does not declare, so that is certain only with a probe.
  * Or its workload is scaled to 0 without an autoscaler, although an Ingress, an HTTPRoute or a pod uses the Service.
  */
-export default manualCause({
+export default cause({
 	id: 'kubernetes/service-misses-pods',
 	title: 'A Service does not lead to its pods',
 	variants: () => [missesPods(), scaledToZero()],
@@ -110,25 +112,22 @@ function hasAutoscaler({ horizontalPodAutoscalers }: Lists, { metadata }: KubeOb
 }
 
 function findSelectorMiss(facts: Lists, service: KubeObject): Miss | undefined {
-	const { workload, key = '', wanted, found } = findNearMiss(facts, service) ?? {};
-	const [label, name] = [`${key}=${wanted}`, workload && workloadsInWords([workload])];
-	if (name === undefined) {
+	const miss = findNearMiss(facts, service);
+	if (!miss) {
 		return undefined;
 	}
-	const patch = JSON.stringify({ spec: { selector: { [key]: null, ...(found && { [found[0]]: found[1] }) } } });
+	const { workload, key, wanted, found } = miss;
+	const [label, name] = [`${key}=${wanted}`, workloadsInWords([workload])];
 	return {
 		service,
 		because: found
 			? t('it selects {0}, but the pods of {1} have {2}', label, name, found.join('='))
 			: t('it selects {0}, which the pods of {1} do not have', label, name),
-		// Without its only label, the Service would have no selector.
-		step:
-			found || jsonEntriesOf(service, 'spec', 'selector').length > 1
-				? manual(t('If these are the pods of the Service, correct its selector, also in its manifest.'), {
-						calls: [onObject('patch', service, `--patch=${patch}`)],
-					})
-				: manual(t('If these are the pods of the Service, give them the label {0}, or correct its selector.', label)),
-		anchor: fieldAnchor(service, 'spec', 'selector', key),
+		step: correctSelector(facts, service, miss),
+		anchor: withReplacement(
+			fieldAnchor(service, 'spec', 'selector', key),
+			found?.[0] === key ? { from: wanted, to: found[1] } : undefined,
+		),
 		grade: 'certain',
 	};
 }
@@ -139,19 +138,20 @@ function findPortMiss(facts: Lists, service: KubeObject): Miss | undefined {
 		return undefined;
 	}
 	const { index, field, because, fitting, isCertain } = miss;
-	const patch = JSON.stringify([{ op: 'replace', path: `/spec/ports/${index}/${field}`, value: fitting }]);
-	const text = t('If the application listens as its container declares, correct the Service, also in its manifest.');
 	return {
 		service,
 		because,
 		...(!isCertain && { evidence: t('A container can listen on a port that it does not declare.') }),
-		step: manual(text, fitting ? { calls: [onObject('patch', service, '--type=json', `--patch=${patch}`)] } : {}),
-		anchor: fieldAnchor(service, 'spec', 'ports', index, field),
+		step: correctPort(facts, service, miss),
+		anchor: withReplacement(
+			fieldAnchor(service, 'spec', 'ports', index, field),
+			fitting === undefined ? undefined : { from: miss.present, to: fitting },
+		),
 		grade: isCertain ? 'certain' : 'likely',
 	};
 }
 
-function explain({ because, grade, anchor }: Miss, all: readonly Miss[]): Proposed<ManualStep> {
+function explain({ because, grade, anchor }: Miss, all: readonly Miss[]): Proposed {
 	const services = workloadsInWords(all.map(({ service }) => namedOf(service)));
 	const shown = all.slice(0, maxJoined);
 	return {

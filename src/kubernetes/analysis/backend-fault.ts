@@ -20,7 +20,9 @@ import { keyOf, lookUp, type Lists } from './lookup.ts';
 import { fieldAnchor } from './problem.ts';
 import { isPodReady } from './recovery.ts';
 import { serviceOf } from './webhooks.ts';
+import { findBadRollout } from './workloads/bad-rollout.ts';
 import { onObject, repairPod, scaleUp, shortName } from '../steps/object-steps.ts';
+import { describeRollout, rollBackFirst } from '../steps/rollout-steps.ts';
 
 /** Why a webhook, an aggregated API or an add-on does not work. */
 export interface BackendFault {
@@ -108,10 +110,15 @@ export function podsFaultOf(
 	const [first] = [...own, ...failures];
 	if (first) {
 		const name = shortName(first.pod);
+		// Without a log, the pod has not failed by itself.
+		const rollout = first.log && findBadRollout(facts, first.pod);
 		return {
 			reason: t('its pod {0} {1}', name, first.words),
-			evidence: first.detail ? [t('Pod {0}: {1}', name, first.detail)] : [],
-			steps: repairPod(facts, first.pod, first),
+			evidence: [
+				...(first.detail ? [t('Pod {0}: {1}', name, first.detail)] : []),
+				...(rollout ? describeRollout(rollout) : []),
+			],
+			steps: rollout ? rollBackFirst([rollout], []) : repairPod(facts, first.pod, first),
 			broken: own.map(({ pod }) => pod),
 			isStarting: failures.every(({ pod }) => isStarting(pod, facts.now)),
 		};

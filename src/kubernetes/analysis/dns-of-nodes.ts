@@ -44,6 +44,31 @@ export function findWrongDns({ hosts = [], services }: Partial<Facts>): WrongDns
 	});
 }
 
+/** The address that kubeadm writes into the configuration of each kubelet. */
+export function findConfiguredDns({ kubeadmConfig }: Partial<Facts>): string | undefined {
+	return kubeadmConfig?.config?.kubeletFields?.['clusterDNS'];
+}
+
+/** Whether all kubelets have this address, and a Service can get it. For nodes that were not read, the ConfigMap counts. */
+export function isSetEverywhere(address: string, having: readonly Machine[], facts: Partial<Facts>): boolean {
+	const { hosts = [], nodes, services } = facts;
+	const kubelets = machinesOf(hosts).filter(({ state }) => componentIn(state, 'kubelet'));
+	const isRead = ({ metadata }: KubeObject): boolean => kubelets.some(({ state }) => state.nodeName === metadata.name);
+	const configured = findConfiguredDns(facts);
+	const isAgreed = configured === undefined ? covers(nodes) && nodes?.objects.every(isRead) : configured === address;
+	// The range of Services is not read, but it has no gaps.
+	const used = (services?.objects ?? []).map(service => numberOfAddress(textOf(service, 'spec', 'clusterIP') ?? ''));
+	const wanted = numberOfAddress(address);
+	const isInRange = used.some(each => each < wanted) && used.some(each => each > wanted);
+	return kubelets.length === having.length && isAgreed === true && isInRange;
+}
+
+/** NaN unless it is an IPv4 address. */
+function numberOfAddress(address: string): number {
+	const parts = address.split('.');
+	return parts.length === 4 ? parts.reduce((sum, part) => sum * 256 + Number(part), 0) : NaN;
+}
+
 /** The flag wins over the files. */
 function readClusterDns(kubelet: HostComponent, state: HostState): string[] {
 	const flag = kubelet.process?.flags['cluster-dns'] ?? kubelet.flags['cluster-dns'];

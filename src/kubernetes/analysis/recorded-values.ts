@@ -32,7 +32,7 @@ const recordedMaps = namesIn(
 const freeMaps = namesIn('annotations data binaryData parameters volumeAttributes options variables value');
 
 const recordedAnnotations =
-	/^(?:storageclass\.kubernetes\.io\/is-default-class|kubeadm\.kubernetes\.io\/etcd\.advertise-client-urls|etcd\.(?:k3s|rke2)\.cattle\.io\/(?:node-name|snapshot-token-hash)|machine\.cluster\.x-k8s\.io\/certificates-expiry|controlplane\.cluster\.x-k8s\.io\/remediation-for|meta\.helm\.sh\/release-name|argocd\.argoproj\.io\/tracking-id|objectset\.rio\.cattle\.io\/owner-gvk)$/;
+	/^(?:storageclass\.kubernetes\.io\/is-default-class|kubeadm\.kubernetes\.io\/etcd\.advertise-client-urls|etcd\.(?:k3s|rke2)\.cattle\.io\/(?:node-name|snapshot-token-hash)|machine\.cluster\.x-k8s\.io\/certificates-expiry|controlplane\.cluster\.x-k8s\.io\/remediation-for|deployment\.kubernetes\.io\/revision|deprecated\.daemonset\.template\.generation|rbac\.authorization\.kubernetes\.io\/autoupdate|meta\.helm\.sh\/release-name|argocd\.argoproj\.io\/tracking-id|objectset\.rio\.cattle\.io\/owner-gvk)$/;
 
 /** In an object of a kind that Quorum does not know, a field of the spec can mean anything. */
 const knownGroups: ReadonlySet<string> = new Set(Object.values(kubernetesResources).map(({ group }) => group));

@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 
 /** One request to an API server. Only this file and the plan runner create them. */
 export interface ApiCall {
-	readonly verb: 'GET' | 'POST' | 'PATCH';
+	readonly verb: 'GET' | 'POST' | 'PATCH' | 'DELETE';
 	readonly path: string;
 	readonly body?: string;
 	/** Default: JSON. */

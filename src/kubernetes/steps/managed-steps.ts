@@ -7,6 +7,7 @@ import { resourceNames } from '../../model/kubernetes-resources.ts';
 import { findByName, keyOf, type Lists, type Named } from '../analysis/lookup.ts';
 import { findManager, type Manager } from '../analysis/managers/find-manager.ts';
 import { describeManager, describePlaceOfChange } from '../analysis/managers/manager-words.ts';
+import { withoutChanges } from './change-steps.ts';
 import { retryAnnotation } from './object-steps.ts';
 
 /** More would hide the step. */
@@ -51,7 +52,7 @@ function withManagers(step: Step, lists: Lists): Step {
 	return calls.every(isFutile)
 		? { kind: 'manual', text: sentences.join(' ') }
 		: {
-				...step,
+				...(step.changes ? withoutChanges(step) : step),
 				calls: calls.filter(call => !isFutile(call)),
 				warning: [step.warning ?? [], sentences].flat().join(' '),
 			};

@@ -54,9 +54,10 @@ export function repairPod(lists: Lists, pod: KubeObject, { log }: Pick<PodFailur
 /** Of many objects with the same fault, this many get evidence and commands. The findings name all. */
 export const maxJoined = 5;
 
-/** Each step once, with the commands of all steps that have its text. */
+/** Each step once, with the commands of all steps that have its text. Changes come first, so that a plan can make them all. */
 export function joinSteps<S extends Step>(steps: readonly S[]): S[] {
-	return [...Map.groupBy(steps, ({ text }) => text).values()].flatMap(all => {
+	const sorted = steps.toSorted((a, b) => Number(!a.changes) - Number(!b.changes));
+	return [...Map.groupBy(sorted, ({ text, changes }) => JSON.stringify([text, changes])).values()].flatMap(all => {
 		const calls = new Map(all.flatMap(each => each.calls ?? []).map(call => [JSON.stringify(call), call]));
 		return all.slice(0, 1).map(first => (calls.size > 0 ? { ...first, calls: [...calls.values()] } : first));
 	});

@@ -1,7 +1,9 @@
 import type { Step } from '../../model/action.ts';
-import { itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import type { ObjectPatch } from '../../model/changes/object-change.ts';
+import { fieldOf, itemsOf, numberOf, referenceOf, type KubeObject } from '../../model/kubernetes.ts';
+import { handlerOf, probeFields } from '../analysis/applications/container-fault.ts';
 import { containerAnchor } from '../analysis/applications/template-anchor.ts';
-import { namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
+import { lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
 import { onObject } from './object-steps.ts';
 
 type Calls = Pick<Step, 'calls'>;
@@ -13,13 +15,40 @@ function findTemplate(lists: Lists, pod: KubeObject, container: string): Named |
 	return isChangeable && containerAnchor(lists, pod, container) ? workload : undefined;
 }
 
-/** Merges fields into a container of the workload of a pod. */
-export function patchContainer(lists: Lists, pod: KubeObject, name: string, fields: Record<string, Json>): Calls {
-	const workload = findTemplate(lists, pod, name);
-	const isInit = itemsOf(pod, 'spec', 'initContainers').some(each => textOf(each, 'name') === name);
-	const spec = { [isInit ? 'initContainers' : 'containers']: [{ name, ...fields }] };
-	const patch = `--patch=${JSON.stringify({ spec: { template: { spec } } })}`;
-	return workload ? { calls: [onObject('patch', workload, patch)] } : {};
+/** Gives another port to all probes of a container that have `wrong`, in the workload of the pod. */
+export function findPortPatch(
+	lists: Lists,
+	pod: KubeObject,
+	name: string,
+	wrong: number,
+	port: number,
+): ObjectPatch | undefined {
+	const named = findTemplate(lists, pod, name);
+	const workload = named && lookUp(lists, named);
+	const anchor = containerAnchor(lists, pod, name);
+	if (!workload || anchor?.kind !== 'object-field') {
+		return undefined;
+	}
+	const container = anchor.path;
+	const edits = probeFields
+		.map(probe => [...container, probe, handlerOf(fieldOf(workload, ...container, probe)) ?? '', 'port'])
+		.filter(path => numberOf(workload, ...path) === wrong)
+		.map(path => ({ path, from: wrong, to: port }));
+	// The template can be newer than the pod.
+	const declared = itemsOf(workload, ...container, 'ports').findIndex(each => numberOf(each, 'containerPort') === port);
+	if (edits.length === 0 || declared < 0) {
+		return undefined;
+	}
+	return {
+		kind: 'patch-object',
+		object: referenceOf(workload),
+		uid: workload.metadata.uid,
+		edits,
+		expects: [
+			{ path: [...container, 'name'], value: name },
+			{ path: [...container, 'ports', declared, 'containerPort'], value: port },
+		],
+	};
 }
 
 /** Sets the limit to the variable LIMIT. */

@@ -1,10 +1,69 @@
 import * as v from 'valibot';
-import { number, text, type Infer } from '../../base/schema.ts';
+import { number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
+import { path } from '../yaml-path.ts';
 
 const object = v.object({ apiVersion: text, kind: text, name: text, namespace: v.exactOptional(text) });
+/** The UID keeps a change away from another object with the same name. */
+const existing = { object, uid: text };
+
+/** A port, a protocol, a name or a selector. None of them is a secret. */
+export type FieldValue = Infer<typeof value>;
+const value = v.union([text, number, textsByName]);
+
+export type RoleRule = Infer<typeof roleRuleShape>;
+export const roleRuleShape = v.object({
+	verbs: texts,
+	apiGroups: v.exactOptional(texts),
+	resources: v.exactOptional(texts),
+	resourceNames: v.exactOptional(texts),
+	nonResourceURLs: v.exactOptional(texts),
+});
+
+export type RoleSubject = Infer<typeof roleSubjectShape>;
+export const roleSubjectShape = v.object({
+	kind: text,
+	apiGroup: v.exactOptional(text),
+	name: text,
+	namespace: v.exactOptional(text),
+});
+
+export type ObjectPatch = Infer<typeof patch>;
+const patch = v.object({
+	kind: v.literal('patch-object'),
+	...existing,
+	edits: v.array(v.object({ path, from: value, to: value })),
+	/** Other fields that the edits rely on, such as the name of the container at an index. */
+	expects: v.array(v.object({ path, value })),
+});
+
+/** `from` and `to` name the ReplicaSets or ControllerRevisions, because a pod template can have secrets. */
+export type RollBack = Infer<typeof rollBack>;
+const rollBack = v.object({
+	kind: v.literal('roll-back'),
+	...existing,
+	from: text,
+	to: text,
+	/** Missing for the previous revision of a DaemonSet. */
+	revision: v.exactOptional(number),
+});
 
 /** A change to an object of Kubernetes. */
 export type ObjectChange = Infer<typeof objectChangeShape>;
 export const objectChangeShape = v.variant('kind', [
-	v.object({ kind: v.literal('roll-back'), object, revision: number }),
+	patch,
+	rollBack,
+	v.object({
+		kind: v.literal('add-rules'),
+		...existing,
+		present: v.array(roleRuleShape),
+		added: v.array(roleRuleShape),
+	}),
+	v.object({
+		kind: v.literal('add-subject'),
+		...existing,
+		present: v.array(roleSubjectShape),
+		subject: roleSubjectShape,
+	}),
+	v.object({ kind: v.literal('create-role'), object, rules: v.array(roleRuleShape) }),
+	v.object({ kind: v.literal('create-binding'), object, role: text, subject: roleSubjectShape }),
 ]);

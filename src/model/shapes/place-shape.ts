@@ -2,6 +2,10 @@ import * as v from 'valibot';
 import { number, text, texts, type Infer } from '../../base/schema.ts';
 import { path } from '../yaml-path.ts';
 
+/** The wrong value of a field, and the one that a cause knows to fit. */
+export type Replacement = Infer<typeof replacement>;
+const replacement = v.object({ from: v.union([text, number]), to: v.union([text, number]) });
+
 const objectName = { kindName: text, namespace: v.exactOptional(text), name: text };
 
 /** What a problem is about. A file is identified by its document. */
@@ -43,6 +47,7 @@ export const anchorShape = v.variant('kind', [
 		group: text,
 		...objectName,
 		path,
+		replacement: v.exactOptional(replacement),
 	}),
 	/** A YAML error; `index` refers to the errors of the document. */
 	v.object({ kind: v.literal('syntax'), document: text, index: number }),

@@ -9,6 +9,7 @@ import { withRouteOfPlan } from '../in-pods.ts';
 import { isForApiServer, type Plan } from '../plan.ts';
 import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { kubernetesExecutor } from './kubernetes/executor.ts';
+import { objectExecutor } from './kubernetes/object-executor.ts';
 import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
@@ -37,6 +38,7 @@ export async function openExecutors(
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),
 		ssh: sshExecutor(hosts, hostSecrets, sharing),
+		object: objectExecutor(hosts, hostSecrets),
 		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),
 	};
 }

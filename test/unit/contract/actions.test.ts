@@ -27,6 +27,10 @@ const proved: readonly (string | undefined)[] = [
 	'kubernetes/node-not-a-member',
 	// test/cluster/split-brain.test.ts
 	'kubernetes/split-brain',
+	// test/servers/object-changes.test.ts
+	...['component-without-access', 'container-fails', 'image-pull-fails', 'service-misses-pods'].map(
+		name => `kubernetes/${name}`,
+	),
 	// test/cluster/objects
 	...objectIncidents.map(({ cause }) => cause),
 ];

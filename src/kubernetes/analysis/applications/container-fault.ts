@@ -1,8 +1,9 @@
 import { memoize } from '../../../base/memoize.ts';
-import type { ManualStep } from '../../../model/action.ts';
+import type { Step } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { YamlPath } from '../../../model/finding.ts';
 import { fieldOf, isRow, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+import type { Replacement } from '../../../model/shapes/place-shape.ts';
 import { eventsOf, type KubeEvent } from '../../events/events.ts';
 import { keyOf, type Lists } from '../lookup.ts';
 import { readStatusesAmong } from '../node-restarts.ts';
@@ -33,8 +34,9 @@ export interface ContainerFault {
 	readonly evidence?: readonly string[];
 	/** The field of the container to look at. */
 	readonly field: YamlPath;
+	readonly replacement?: Replacement | undefined;
 	/** Later, because thousands of pods can have the same fault. */
-	steps(): ManualStep[];
+	steps(): Step[];
 	/** It says only what happens, and not why. */
 	readonly isVague?: boolean;
 	/** The error names this Service, so a fault of it is the reason. */

@@ -1,12 +1,15 @@
 import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
-import { manual } from '../../../model/action.ts';
+import { manual, type Step } from '../../../model/action.ts';
 import { classifyHistory } from '../../../model/history.ts';
-import { fieldOf, numberOf, textOf } from '../../../model/kubernetes.ts';
-import { patchContainer } from '../../steps/template-steps.ts';
+import { conditionOf, fieldOf, itemsOf, numberOf, textOf } from '../../../model/kubernetes.ts';
+import { objectChangeStep, onlyIf } from '../../steps/change-steps.ts';
+import { findPortPatch } from '../../steps/template-steps.ts';
 import { lastWordsOf } from '../backends.ts';
+import { lookUp } from '../lookup.ts';
 import { containersOf, isRunning } from '../pods.ts';
+import { findBadRollout, followsTemplate, hasReadyTwin } from '../workloads/bad-rollout.ts';
 import { readContainerHistory } from '../workloads/container-history.ts';
 import { declaredPortsOf, handlerOf, probedPortOf, probeFields } from './container-fault.ts';
 import type { ApplicationFacts, ContainerFault, ProbeField, Suspect } from './container-fault.ts';
@@ -100,7 +103,10 @@ function timingOf({ spec, probe }: Failing) {
 	};
 }
 
-type Reason = Pick<ContainerFault, 'because' | 'field' | 'steps' | 'isVague' | 'evidence' | 'service' | 'needsDns'> & {
+type Reason = Pick<
+	ContainerFault,
+	'because' | 'field' | 'replacement' | 'steps' | 'isVague' | 'evidence' | 'service' | 'needsDns'
+> & {
 	/** How long the container must have run for this to be a mistake. */
 	readonly provedAfterMs?: number;
 };
@@ -143,7 +149,7 @@ const answers = {
 };
 
 function findReason(failing: Failing, facts: ApplicationFacts): Reason {
-	const { pod, spec, status, probe, answer = '', kills } = failing;
+	const { pod, spec, probe, answer = '', kills } = failing;
 	const [name, handler = 'exec'] = [probes[probe].name(), handlerOf(fieldOf(spec, probe))];
 	const port = probedPortOf(spec, probe) ?? portIn(answer);
 	const [declared, ofPod] = [declaredPortsOf(spec), containersOf(pod.spec).flatMap(declaredPortsOf)];
@@ -154,12 +160,11 @@ function findReason(failing: Failing, facts: ApplicationFacts): Reason {
 	const isRedirected = textOf(spec, probe, handler, 'path')?.startsWith('/app-health/') === true;
 	if (port && declared[0] && (isRefused || !answer) && !isRedirected && !ofPod.some(({ number }) => number === port)) {
 		const numbers = declared.map(({ number }) => String(number));
-		const change = { [probe]: { [handler]: { port: declared[0].number } } };
-		const text = t('Set the port of the probe to the one on which the application listens, also in its manifest.');
 		return {
 			because: t('{0} connects to port {1}, but the container declares {2}', name, port, namesOf(numbers)),
 			field: [probe, handler, 'port'],
-			steps: () => [manual(text, numbers.length === 1 ? patchContainer(facts, pod, status.name, change) : {})],
+			replacement: declared.length === 1 ? { from: port, to: declared[0].number } : undefined,
+			steps: () => [correctPort(failing, port, facts)],
 			provedAfterMs: listensMs,
 		};
 	}
@@ -214,4 +219,40 @@ function findReason(failing: Failing, facts: ApplicationFacts): Reason {
 		steps: () => [],
 		isVague: true,
 	};
+}
+
+function correctPort(failing: Failing, wrong: number, facts: ApplicationFacts): Step {
+	const [declared, second] = declaredPortsOf(failing.spec);
+	const patch =
+		declared && !second ? findPortPatch(facts, failing.pod, failing.status.name, wrong, declared.number) : undefined;
+	if (!declared || !patch) {
+		return manual(t('Set the port of the probe to the one on which the application listens, also in its manifest.'));
+	}
+	const workload = lookUp(facts, patch.object);
+	const step = objectChangeStep(patch);
+	const isKnown =
+		failing.answer !== undefined &&
+		declared.protocol === 'TCP' &&
+		workload !== undefined &&
+		followsTemplate(workload) &&
+		!mayHaveOtherPort(failing, wrong, declared.number, facts);
+	return isKnown ? step : onlyIf(t('If the application listens as its container declares:'), step);
+}
+
+/** The kubelet writes the first conditions of a pod within this time. Quorum default. */
+const firstStatusMs = 10_000;
+
+/** Whether the application can have a port for its probe that it does not declare, and fail for another reason. */
+function mayHaveOtherPort(failing: Failing, wrong: number, declared: number, facts: ApplicationFacts): boolean {
+	const { pod, spec, status, probe, kills } = failing;
+	const unreadyAt = Date.parse(conditionOf(pod, 'Ready')?.lastTransitionTime ?? '');
+	const wasReady = unreadyAt - Date.parse(textOf(pod, 'status', 'startTime') ?? '') > firstStatusMs;
+	const before = containersOf(findBadRollout(facts, pod)?.before).find(each => textOf(each, 'name') === status.name);
+	const words = [...itemsOf(spec, 'command'), ...itemsOf(spec, 'args')].join(' ');
+	return (
+		// Between two kills, a pod can be ready without passing this probe.
+		(!kills && (wasReady || hasReadyTwin(facts, pod))) ||
+		(probedPortOf(before, probe) ?? declared) !== declared ||
+		words.split(/\D+/).includes(String(wrong))
+	);
 }

@@ -73,6 +73,7 @@ export interface PortMiss {
 	readonly field: 'targetPort' | 'protocol';
 	/** Completes "connections fail because". */
 	readonly because: string;
+	readonly present: string | number;
 	/** The value that fits, if there is only one. */
 	readonly fitting: string | number | undefined;
 	/** A container can listen on a port that it does not declare. */
@@ -111,19 +112,25 @@ export function findPortMisses(lists: Lists, service: KubeObject): PortMiss[] {
 			const isShown = isWhole(pod) || declared.some(({ name }) => name !== undefined);
 			const isLeftOut = isPodReady(pod) && numberOf(service, 'status', 'printed', 'endpoints') === 0;
 			const because = t('its targetPort is "{0}", but its pods have no port with that name', target);
-			return isShown || isLeftOut ? [{ index, field: 'targetPort', because, fitting, isCertain: true }] : [];
+			return isShown || isLeftOut
+				? [{ index, field: 'targetPort', because, present: target, fitting, isCertain: true }]
+				: [];
 		}
 		const same = spare.find(({ number }) => number === target);
 		const isProbed = (each: DeclaredPort): boolean => isPodReady(pod) && listProbed(pod).includes(each.number);
 		if (same && isJudged) {
 			const because = t('it forwards {0} to port {1}, which its pods declare for {2}', protocol, target, same.protocol);
-			return [{ index, field: 'protocol', because, fitting: same.protocol, isCertain: isProbed(same) }];
+			return [
+				{ index, field: 'protocol', because, present: protocol, fitting: same.protocol, isCertain: isProbed(same) },
+			];
 		}
 		const numbers = namesOf(spare.map(({ number }) => String(number)));
 		const because = t('its targetPort is {0}, but its pods declare {1}', target, numbers);
 		const isCertain =
 			isMain && spare.length === 1 && spare.every(each => isProbed(each) && !/health|probe/.test(each.name ?? ''));
-		return isJudged && spare.length > 0 ? [{ index, field: 'targetPort', because, fitting, isCertain }] : [];
+		return isJudged && spare.length > 0
+			? [{ index, field: 'targetPort', because, present: target, fitting, isCertain }]
+			: [];
 	});
 }
 

@@ -31,7 +31,7 @@ function allows(rule: Json, { verb, resource }: Denial): boolean {
 	return has('verbs', verb) && has('resources', resource);
 }
 
-function userOf(subject: Json): string | undefined {
+export function userOf(subject: Json): string | undefined {
 	const name = textOf(subject, 'name');
 	return textOf(subject, 'kind') === 'ServiceAccount'
 		? `system:serviceaccount:${textOf(subject, 'namespace')}:${name}`

@@ -63,16 +63,16 @@ export function kubernetesExecutor(
 }
 
 /** Throws if the server belongs to another cluster by now. */
-async function confirmAccess(cluster: OpenCluster, clusterId: string, deadline: AbortSignal): Promise<Access> {
+export async function confirmAccess(cluster: OpenCluster, clusterId: string, deadline: AbortSignal): Promise<Access> {
 	const id = await readKubernetesClusterId(cluster, deadline);
 	if (id !== clusterId) {
 		throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', cluster.client.server.href, id, clusterId));
 	}
 	const send: Access['send'] = async ({ verb, ...request }) =>
 		(await cluster.client.text({ verb: allowed(verb), ...request }, deadline)).text;
-	const change: Access['change'] = async (how, { apiVersion, kind, ...metadata }, body) => {
+	const change: Access['change'] = async (how, { apiVersion, kind, ...metadata }, body, manager) => {
 		const { changeObject } = await import('./client-node.ts');
-		const fieldManager = how === 'create' ? restoringManager : 'quorum';
+		const fieldManager = manager ?? (how === 'create' ? restoringManager : 'quorum');
 		// An API server returns the changed object.
 		return parseExactJson(
 			await changeObject({ how, target: { apiVersion, kind, metadata }, body, fieldManager }, send),
@@ -81,7 +81,7 @@ async function confirmAccess(cluster: OpenCluster, clusterId: string, deadline: 
 	return { live: new LiveObjects(cluster.client, deadline), send, change };
 }
 
-/** No step replaces or deletes an object. */
+/** The library replaces and deletes no object. */
 function allowed(verb: ObjectRequest['verb']): 'GET' | 'PATCH' | 'POST' {
 	if (verb !== 'GET' && verb !== 'PATCH' && verb !== 'POST') {
 		throw new Error(`${verb} is not expected.`);

@@ -2,6 +2,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { parseExactJson } from '../../../base/formats/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError, type ApiClient } from '../../../kubernetes/client/api-client.ts';
+import type { ApiCall } from '../../../kubernetes/client/calls.ts';
 import { isAllowed } from '../../../kubernetes/client/reviews.ts';
 import {
 	fieldOf,
@@ -38,12 +39,19 @@ export class LiveObjects {
 	}
 
 	/** Sends the JSON of an object through validation and admission, without storing it. Throws `ApiError` if it is rejected. */
-	async dryRun(reference: ObjectReference, body: string): Promise<void> {
-		const collection = await this.#findCollection(reference, reference.namespace);
-		if (collection === undefined) {
-			throw notServed(reference);
-		}
-		await this.#client.text({ verb: 'POST', path: `${collection}?dryRun=All`, body }, this.#signal);
+	async dryRun(reference: ObjectReference, body: string): Promise<KubeObject> {
+		return this.#try({ verb: 'POST', path: await this.#demandCollection(reference), body });
+	}
+
+	/** `dryRun` for a JSON patch. */
+	async dryRunPatch(reference: ObjectReference, body: string): Promise<KubeObject> {
+		const path = await this.locate(reference);
+		return this.#try({ verb: 'PATCH', path, body, contentType: 'application/json-patch+json' });
+	}
+
+	/** The path of an object. */
+	async locate(reference: ObjectReference): Promise<string> {
+		return `${await this.#demandCollection(reference)}/${encodeURIComponent(reference.name)}`;
 	}
 
 	/** Asks for the permission only, so the namespace does not have to exist. */
@@ -52,6 +60,20 @@ export class LiveObjects {
 		const [, group = ''] = reference.apiVersion.split('/').reverse();
 		const { namespace = '' } = reference;
 		return isAllowed(this.#client, { verb: 'create', group, resource, namespace }, this.#signal);
+	}
+
+	async #try(call: ApiCall): Promise<KubeObject> {
+		const { text } = await this.#client.text({ ...call, path: `${call.path}?dryRun=All` }, this.#signal);
+		// An API server returns the object as it would store it.
+		return parseExactJson(text) as KubeObject;
+	}
+
+	async #demandCollection(reference: ObjectReference): Promise<string> {
+		const collection = await this.#findCollection(reference, reference.namespace);
+		if (collection === undefined) {
+			throw notServed(reference);
+		}
+		return collection;
 	}
 
 	async #findCollection({ apiVersion, kind }: Kind, namespace?: string): Promise<string | undefined> {

@@ -20,7 +20,12 @@ import { rejectionOf } from './rejection.ts';
 /** The access to a cluster that the executor gives to one step. */
 export interface Target {
 	readonly live: LiveObjects;
-	change(how: 'create' | 'merge-patch' | 'json-patch', reference: ObjectReference, body: string): Promise<KubeObject>;
+	change(
+		how: 'create' | 'merge-patch' | 'json-patch',
+		reference: ObjectReference,
+		body: string,
+		fieldManager?: string,
+	): Promise<KubeObject>;
 }
 
 /** Its entry in `managedFields` marks an object that was created, but does not have its old field managers yet. */

@@ -1,0 +1,166 @@
+import { t } from '../../base/localize.ts';
+import { allNamesOf, namesOf } from '../../base/name-list.ts';
+import { kubectl, type Call, type ManualStep, type Step } from '../../model/action.ts';
+import type { FieldValue, ObjectChange, RoleRule, RoleSubject } from '../../model/changes/object-change.ts';
+import type { YamlPath } from '../../model/finding.ts';
+import { kindAndName } from '../analysis/managers/manager-words.ts';
+import { onObject } from './object-steps.ts';
+
+/** The only way to make a step that changes an object. */
+export function objectChangeStep(change: ObjectChange): Step {
+	const isOfUser = change.kind === 'patch-object' || change.kind === 'roll-back';
+	const words = describeObjectChange(change);
+	return {
+		kind: 'run',
+		text: isOfUser ? t('{0}. Make the same change in its manifest.', words) : t('{0}.', words),
+		calls: listChangeCalls(change),
+		changes: [change],
+	};
+}
+
+/** The same words and commands, for a person who has to decide first. */
+export function withoutChanges({ changes: _, ...step }: Step): ManualStep {
+	return { ...step, kind: 'manual' };
+}
+
+/** `condition` ends with a colon. Only a person can check it. */
+export function onlyIf(condition: string, step: Step): ManualStep {
+	return { ...withoutChanges(step), text: `${condition} ${step.text}` };
+}
+
+/** An imperative without a full stop. */
+export function describeObjectChange(change: ObjectChange): string {
+	const name = kindAndName(change.object);
+	switch (change.kind) {
+		case 'patch-object': {
+			const edits = change.edits.map(({ path, from, to }) =>
+				t('{0} from {1} to {2}', nameField(path), showValue(from), showValue(to)),
+			);
+			return t('In {0}, change {1}', name, allNamesOf(edits));
+		}
+		case 'roll-back':
+			return change.revision === undefined
+				? t('Roll back {0} to its previous revision', name)
+				: t('Roll back {0} to revision {1}', name, change.revision);
+		case 'add-rules': {
+			const resources = change.added.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? []);
+			return t('Add the missing default rules for {0} to {1}', namesOf(resources), name);
+		}
+		case 'add-subject':
+			return t('Add {0} to {1}', kindAndName(change.subject), name);
+		case 'create-role':
+			return t('Create {0} with its default rules', name);
+		case 'create-binding':
+			return t('Create {0} for {1}', name, kindAndName(change.subject));
+	}
+}
+
+/** Without the path to the pod template, which is the same for all fields of a container. */
+export function nameField(path: YamlPath): string {
+	const own = path.slice(path.indexOf('containers') + 2);
+	return formatPath(path.includes('containers') && own.length > 0 ? own : path);
+}
+
+/** `spec.ports[0].targetPort` */
+export function formatPath(path: YamlPath): string {
+	return path.map((step, index) => (typeof step === 'number' ? `[${step}]` : index > 0 ? `.${step}` : step)).join('');
+}
+
+function showValue(value: FieldValue): string {
+	return typeof value === 'object'
+		? Object.entries(value)
+				.map(entry => entry.join('='))
+				.join(',')
+		: String(value);
+}
+
+/** A field before and after a change. */
+export interface ChangedField {
+	readonly path: YamlPath;
+	readonly from: FieldValue | readonly (RoleRule | RoleSubject)[];
+	readonly to: ChangedField['from'];
+}
+
+export type FieldChange = Extract<ObjectChange, { kind: 'patch-object' | 'add-rules' | 'add-subject' }>;
+
+export function listChangedFields(change: FieldChange, isUndo: boolean): ChangedField[] {
+	const fields: readonly ChangedField[] =
+		change.kind === 'patch-object'
+			? change.edits
+			: change.kind === 'add-rules'
+				? [{ path: ['rules'], from: change.present, to: [...change.present, ...change.added] }]
+				: [{ path: ['subjects'], from: change.present, to: [...change.present, change.subject] }];
+	return fields.map(({ path, from, to }) => (isUndo ? { path, from: to, to: from } : { path, from, to }));
+}
+
+/** The path of a JSON patch. No field of a change has a slash or a tilde in its name. */
+export function pointerOf(path: YamlPath): string {
+	return `/${path.join('/')}`;
+}
+
+export function listChangeCalls(change: ObjectChange): Call[] {
+	const { object } = change;
+	switch (change.kind) {
+		case 'patch-object':
+			return [replaceFields(change, false)];
+		case 'roll-back': {
+			const flags = change.revision === undefined ? [] : [`--to-revision=${change.revision}`];
+			return [onObject(['rollout', 'undo'], object, ...flags)];
+		}
+		case 'add-rules':
+			return [patchCall(change, append('rules', change.present, change.added))];
+		case 'add-subject':
+			return [patchCall(change, append('subjects', change.present, [change.subject]))];
+		case 'create-role':
+			return createRole(change);
+		case 'create-binding': {
+			const { kind, namespace, name } = change.subject;
+			const subject = kind === 'ServiceAccount' ? `--serviceaccount=${namespace}:${name}` : `--user=${name}`;
+			return [kubectl('create', 'clusterrolebinding', object.name, `--clusterrole=${change.role}`, subject)];
+		}
+	}
+}
+
+export function listUndoCalls(change: ObjectChange): Call[] {
+	switch (change.kind) {
+		case 'roll-back':
+			return [onObject(['rollout', 'undo'], change.object)];
+		case 'create-role':
+		case 'create-binding':
+			return [onObject('delete', change.object)];
+		default:
+			return [replaceFields(change, true)];
+	}
+}
+
+function patchCall({ object }: ObjectChange, operations: readonly object[]): Call {
+	return onObject('patch', object, '--type=json', `--patch=${JSON.stringify(operations)}`);
+}
+
+function replaceFields(change: FieldChange, isUndo: boolean): Call {
+	const fields = listChangedFields(change, isUndo);
+	return patchCall(
+		change,
+		fields.map(({ path, to }) => ({ op: 'replace', path: pointerOf(path), value: to })),
+	);
+}
+
+/** The API server stores no empty list, so there is nothing to append to. */
+function append(field: string, present: readonly object[], added: readonly object[]): object[] {
+	return present.length === 0
+		? [{ op: 'add', path: `/${field}`, value: added }]
+		: added.map(value => ({ op: 'add', path: `/${field}/-`, value }));
+}
+
+/** kubectl creates a role only with a single rule, so it gets a part of the first one, and then all. */
+function createRole(change: Extract<ObjectChange, { kind: 'create-role' }>): Call[] {
+	const { object, rules } = change;
+	const { verbs = [], apiGroups = [], resources = [], resourceNames = [] } = rules.find(rule => rule.resources) ?? {};
+	const [resource, ...subresource] = (resources[0] ?? '').split('/');
+	const qualified = [[resource, apiGroups[0]].filter(Boolean).join('.'), ...subresource].join('/');
+	const names = resourceNames.map(name => `--resource-name=${name}`);
+	return [
+		kubectl('create', 'clusterrole', object.name, `--verb=${verbs[0]}`, `--resource=${qualified}`, ...names),
+		patchCall(change, [{ op: 'replace', path: '/rules', value: rules }]),
+	];
+}
