@@ -19,3 +19,7 @@ export function compareVersions(a: Version, b: Version): number {
 export function minorOf(version: Version): string {
 	return `${version.major}.${version.minor}`;
 }
+
+export function formatVersion(version: Version): string {
+	return `${minorOf(version)}.${version.patch}`;
+}

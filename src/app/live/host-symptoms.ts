@@ -6,13 +6,11 @@ import { findLeaseAge } from '../../kubernetes/analysis/leases.ts';
 import { findByName } from '../../kubernetes/analysis/lookup.ts';
 import { isReady } from '../../kubernetes/analysis/nodes.ts';
 import { componentOf, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { staleLeaseMs } from '../../kubernetes/analysis/wanted-logs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { HostReply } from '../../model/host.ts';
 import { etcdFlagsOf } from '../../model/rancher.ts';
 import { readApiState, readPageStates, readPodStates, readStatusStates, type MemberState } from './situation.ts';
-
-/** The duration of a node lease. */
-const leaseMs = 40_000;
 
 /** What can be seen of a host from outside: its Node, a pod of the control plane, its lease, or a server that responds to polls. */
 export interface HostPart {
@@ -90,5 +88,5 @@ function readLease(
 ): 'late' | 'renewed' | undefined {
 	const lease = leases && findByName(leases, namespace, name);
 	const age = leases && lease && findLeaseAge(leases, lease, now);
-	return age === undefined ? undefined : age > leaseMs ? 'late' : 'renewed';
+	return age === undefined ? undefined : age > staleLeaseMs ? 'late' : 'renewed';
 }

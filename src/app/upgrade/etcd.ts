@@ -1,10 +1,10 @@
 import { t } from '../../base/localize.ts';
-import { compareVersions, minorOf, parseVersion, type Version } from '../../base/version.ts';
+import { compareVersions, formatVersion, minorOf, parseVersion, type Version } from '../../base/version.ts';
 import { etcdTagFor } from '../../config/schema/kubernetes-versions.ts';
 import { isWrittenByKubeadm } from '../../config/upgrade/own-configuration.ts';
 import { knownBugsOf, upgradeSteps } from '../../etcd/analysis/known-bugs.ts';
 import { answersOf } from '../../model/reply.ts';
-import { formatVersion, type Upgrade, type UpgradeResult } from './upgrade.ts';
+import type { Upgrade, UpgradeResult } from './upgrade.ts';
 
 /** The etcd that comes with the new release, and the way there. */
 export function* checkEtcd(upgrade: Upgrade): Generator<UpgradeResult> {

@@ -6,11 +6,12 @@ import { positionIn } from '../../config/parse/location.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
 import { settingOf, type Component } from '../../config/schema/components.ts';
 import { isGateSet } from '../../config/schema/flags/gate-setting.ts';
+import { kubeletVersionOf } from '../../kubernetes/analysis/nodes.ts';
 import { byUid, topOwnerOf } from '../../kubernetes/analysis/owners.ts';
 import { phaseOf } from '../../kubernetes/analysis/pods.ts';
 import type { Facts } from '../../model/facts.ts';
 import { locateLine, type Location } from '../../model/finding.ts';
-import { fieldOf, itemsOf, objectLabel, referenceOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { fieldOf, itemsOf, objectLabel, referenceOf, type KubeObject } from '../../model/kubernetes.ts';
 import type { UpgradeItem } from '../../report/upgrade/upgrade-report.ts';
 import { isExample, locateSite, withReleaseTests, type Upgrade } from './upgrade.ts';
 
@@ -36,9 +37,7 @@ export const gatesWithNotes: readonly string[] = ['SELinuxMount'];
 /** Without a known version, each note up to the new release can apply. Kubelets can be older than the control plane. */
 export function checkReleaseNotes(upgrade: Upgrade): UpgradeItem[] {
 	const { from, to, facts, files } = upgrade;
-	const kubelets = (facts.nodes?.objects ?? []).map(node =>
-		parseVersion(textOf(node, 'status', 'nodeInfo', 'kubeletVersion') ?? ''),
-	);
+	const kubelets = (facts.nodes?.objects ?? []).map(node => parseVersion(kubeletVersionOf(node)));
 	const [oldest = 0] = [from, ...kubelets].flatMap(each => each?.minor ?? []).sort((a, b) => a - b);
 	const reached = notes.filter(({ minor }) => oldest < minor && minor <= to.minor);
 	return [...new Set(reached.map(({ find }) => find))]

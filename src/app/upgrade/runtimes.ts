@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
-import { compareVersions, minorOf, parseVersion, type Version } from '../../base/version.ts';
+import { compareVersions, formatVersion, minorOf, parseVersion, type Version } from '../../base/version.ts';
 import { textOf } from '../../model/kubernetes.ts';
-import { formatVersion, type Upgrade, type UpgradeResult } from './upgrade.ts';
+import type { Upgrade, UpgradeResult } from './upgrade.ts';
 
 /** The first patch release of each branch that containerd lists for a minor version of Kubernetes 1.x. Source: its RELEASES.md. */
 const recommended: Readonly<Record<number, readonly string[]>> = {

@@ -105,7 +105,3 @@ export function locateSite(site: Site | undefined, { files, clusterFiles }: Upgr
 	const place = site && locate({ kind: 'field', document: site.document.id, path: site.path, part: 'value' }, set);
 	return place ? { location: locationOf(place, set) } : {};
 }
-
-export function formatVersion(version: Version): string {
-	return `${minorOf(version)}.${version.patch}`;
-}

@@ -1,3 +1,4 @@
+import { groupOf } from '../../model/anchor.ts';
 import apiData from './data/kubernetes-apis.json' with { type: 'json' };
 
 type MinorsByName = ReadonlyMap<string, readonly number[]>;
@@ -10,10 +11,6 @@ export const registeredApis: MinorsByName = new Map(Object.entries(apiData.regis
 
 /** Those that can serve a kind, by names such as `batch/v1 CronJob`. */
 export const servedKinds: MinorsByName = new Map(Object.entries(apiData.served));
-
-export function groupOf(apiVersion: string): string {
-	return apiVersion.split('/')[0] ?? '';
-}
 
 /** The most stable and newest API version in which a release serves a kind of a group. */
 export function findBestVersion(group: string, kind: string, minor: number): string | undefined {

@@ -1,10 +1,11 @@
 import { t } from '../../base/localize.ts';
+import { groupOf } from '../../model/anchor.ts';
 import { locateLine, type Location } from '../../model/finding.ts';
 import { listItemsOf } from '../parse/list-items.ts';
 import { positionIn } from '../parse/location.ts';
 import type { SourceFile } from '../parse/source.ts';
 import { newestMinor, oldestMinor } from '../schema/flags/kubernetes-flags.ts';
-import { findBestVersion, groupOf, servedKinds } from '../schema/kubernetes-apis.ts';
+import { findBestVersion, servedKinds } from '../schema/kubernetes-apis.ts';
 
 /** These went before the generated table begins, in 1.22. Source: the deprecated API migration guide of Kubernetes. */
 const removedIn22: Readonly<Record<string, readonly string[]>> = {

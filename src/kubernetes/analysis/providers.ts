@@ -5,8 +5,6 @@ import type { Sample } from '../../model/facts.ts';
 import type { EtcdAccess } from '../../model/kubernetes.ts';
 import { providers, type Provider } from '../../procedures/providers.ts';
 
-export { providers, type Provider };
-
 export function providerOf({ distribution, evidence }: Omit<EtcdAccess, 'steps'>): Provider | undefined {
 	return distribution === 'managed' ? providers.find(({ sign }) => sign.test(evidence)) : undefined;
 }

@@ -22,8 +22,9 @@ import {
 } from '../../model/kubernetes.ts';
 import type { SavedObject } from '../saved.ts';
 import { briefOf } from './join-objects.ts';
-import { findFactNames, groupOf, isChecked } from './kinds.ts';
+import { findFactNames, isChecked } from './kinds.ts';
 import { isMaskedByCollector } from '../../base/masks.ts';
+import { groupOf } from '../../model/anchor.ts';
 
 /** The facts that are read from objects, as of a running cluster. */
 export function deriveFacts(listings: Partial<Listings>, all: readonly SavedObject[]): Collected {

@@ -1,7 +1,7 @@
 import { eventOf } from '../../kubernetes/events/events.ts';
+import { groupOf } from '../../model/anchor.ts';
 import { textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { compareDetail, type SavedObject } from '../saved.ts';
-import { groupOf } from './kinds.ts';
 
 export function briefOf(saved: SavedObject): KubeObject {
 	return saved.brief ?? saved.object;

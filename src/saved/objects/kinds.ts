@@ -1,12 +1,8 @@
 import { builtInAt, groupVersionOf } from '../../backup/resources.ts';
 import { once } from '../../base/memoize.ts';
+import { groupOf } from '../../model/anchor.ts';
 import { kubernetesResources, resourceNames, type ResourceName } from '../../model/kubernetes-resources.ts';
 import { fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
-
-/** Empty for the core group. */
-export function groupOf(apiVersion: string): string {
-	return apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
-}
 
 const factsByResource = once(() =>
 	Map.groupBy(resourceNames, name => `${kubernetesResources[name].group}/${kubernetesResources[name].plural}`),

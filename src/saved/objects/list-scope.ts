@@ -1,7 +1,8 @@
 import { nodeNameOf, phaseOf } from '../../kubernetes/analysis/pods.ts';
+import { groupOf } from '../../model/anchor.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import type { SavedListing } from '../saved.ts';
-import { groupOf, isNamespaced } from './kinds.ts';
+import { isNamespaced } from './kinds.ts';
 
 export interface ListFacts {
 	/** Of a list as the API server sends it, such as `PodList`. kubectl prints `List` instead. */

@@ -13,9 +13,10 @@ import {
 import { isWhole, type KubeObject, type Listing, type Listings } from '../../model/kubernetes.ts';
 import type { Saved, SavedListing, SavedObject } from '../saved.ts';
 import { distributionOf } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
+import { groupOf } from '../../model/anchor.ts';
 import { deriveFacts } from './derive-facts.ts';
 import { briefOf, joinObjects } from './join-objects.ts';
-import { findFactNames, groupOf } from './kinds.ts';
+import { findFactNames } from './kinds.ts';
 import { linkObjects } from './link-objects.ts';
 import { findLeasesTime, findObjectsTime, showsTime } from './objects-time.ts';
 import { addEndpointSlices } from './endpoint-slices.ts';

@@ -3,10 +3,11 @@ import { once } from '../../base/memoize.ts';
 import { isObject } from '../../base/shapes.ts';
 import { jsonIn } from '../../base/stored-format.ts';
 import { coreEvent } from '../../backup/event-group.ts';
+import { groupOf } from '../../model/anchor.ts';
 import { fieldOf, itemsOf, jsonEntriesOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { kubeObject } from '../../model/shapes/kube-object-shape.ts';
 import type { Origin, SavedObject } from '../saved.ts';
-import { findApiVersion, findFactNames, groupOf, guessKind } from './kinds.ts';
+import { findApiVersion, findFactNames, guessKind } from './kinds.ts';
 import { dropBlocks, parseFields, type Fields } from './parse-object.ts';
 import type { SplitDocument } from './piece.ts';
 

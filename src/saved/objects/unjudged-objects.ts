@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { isCustomGroup } from '../../kubernetes/analysis/managers/custom-resources.ts';
+import { groupOf } from '../../model/anchor.ts';
 import {
 	conditionOf,
 	conditionsOf,
@@ -10,7 +11,7 @@ import {
 } from '../../model/kubernetes.ts';
 import type { Saved } from '../saved.ts';
 import { briefOf, joinObjects } from './join-objects.ts';
-import { groupOf, isChecked } from './kinds.ts';
+import { isChecked } from './kinds.ts';
 import { isSoundState, soundStatusOf } from './sound-states.ts';
 
 /** Names the objects that report a fault, although no check reads their kind. */

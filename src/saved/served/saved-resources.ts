@@ -1,8 +1,9 @@
 import { asServed } from '../../backup/as-served.ts';
 import { eventGroup } from '../../backup/event-group.ts';
 import { builtInAt, definedBy, type StoredResource } from '../../backup/resources.ts';
+import { groupOf } from '../../model/anchor.ts';
 import type { KubeObject, ObjectReference } from '../../model/kubernetes.ts';
-import { groupOf, guessPlural } from '../objects/kinds.ts';
+import { guessPlural } from '../objects/kinds.ts';
 
 /** The same for all versions of a kind, and for both APIs of Events. */
 export function kindKey({ group, kind }: Pick<StoredResource, 'group' | 'kind'>): string {

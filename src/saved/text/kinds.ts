@@ -1,4 +1,4 @@
-import { groupOf } from '../objects/kinds.ts';
+import { groupOf } from '../../model/anchor.ts';
 
 /** A kind that kubectl prints in a form of its own. */
 export interface Kind {

@@ -1,4 +1,4 @@
-import { groupOf } from '../objects/kinds.ts';
+import { groupOf } from '../../model/anchor.ts';
 import type { LogOwner, SavedListing } from '../saved.ts';
 import { parseArguments, type Arguments, type Command } from './command.ts';
 import { kindNamed, type Kind } from './kinds.ts';

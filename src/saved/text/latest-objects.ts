@@ -1,8 +1,8 @@
 import { isObject } from '../../base/shapes.ts';
 import { keyOf, templateHash } from '../../kubernetes/analysis/lookup.ts';
 import { isReady } from '../../kubernetes/analysis/nodes.ts';
+import { groupOf } from '../../model/anchor.ts';
 import { conditionOf, numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
-import { groupOf } from '../objects/kinds.ts';
 import { compareDetail, type SavedListing } from '../saved.ts';
 import { stemOf, type Draft } from './draft.ts';
 import type { PlacedAnswer } from './place-answers.ts';

@@ -1,11 +1,12 @@
 import { t } from '../../../base/localize.ts';
+import { groupOf } from '../../../model/anchor.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { configCheck } from '../../analysis/config-check.ts';
 import { entriesOf, problemAt, type Site } from '../../analysis/config-tree.ts';
 import { apiServersOf, componentKinds, minorVersionOf, type Component } from '../../schema/components.ts';
 import { asRemoved, asUnknown, gapOf } from '../../schema/coverage.ts';
 import { newestMinor } from '../../schema/flags/kubernetes-flags.ts';
-import { groupOf, registeredApis } from '../../schema/kubernetes-apis.ts';
+import { registeredApis } from '../../schema/kubernetes-apis.ts';
 import type { Setting } from '../../schema/settings.ts';
 
 /** The API server exits if `--runtime-config` names a group version that its release does not have, also to turn it off. */

@@ -1,9 +1,9 @@
 import { memoize } from '../../../base/memoize.ts';
 import { itemsOf, textOf, type EtcdAccess, type KubeObject } from '../../../model/kubernetes.ts';
+import { providers } from '../../../procedures/providers.ts';
 import { findDatastore } from './datastore.ts';
 import { etcdFlagsOf, variableNames } from './etcd-container.ts';
 import { componentOf, containerFlags } from '../pods.ts';
-import { providers } from '../providers.ts';
 
 /** A pod that runs etcd, and how to query it. */
 export interface EtcdPod {
