@@ -5,7 +5,7 @@ import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
 import type { Machine } from '../../../host/analysis/machine.ts';
-import { localShell, openRootShell, type HostShell } from '../../../host/node/shell.ts';
+import { localShell, openRootShell, shellOn, type HostShell } from '../../../host/node/shell.ts';
 import { destinationOf, type SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { ChangeTarget } from '../../changes/request.ts';
 
@@ -15,6 +15,7 @@ export interface NodeLogin {
 	/** For a plan. It has the name under which the user's password for it is known. */
 	readonly ssh: SshHost;
 	readonly shell: HostShell;
+	shellWithin(signal: AbortSignal): HostShell;
 }
 
 /** `name` is that in the report. Throws `ExpectedError` unless the user has given a way to act as root there. */
@@ -54,8 +55,9 @@ export async function logInToNode(
 	// Hosts at one address differ only in their port.
 	const isAmbiguous = logins.some(other => other !== login && other.ssh.name === login.ssh.name);
 	const given = isAmbiguous ? { ...login.ssh, name } : login.ssh;
-	const shell = await openRootShell(given, { secrets: login.secrets, signal, sharing: join(stateFolder(), 'ssh') });
-	return { machine, ssh: shell.host, shell };
+	const access = { secrets: login.secrets, sharing: join(stateFolder(), 'ssh') };
+	const shell = await openRootShell(given, { ...access, signal });
+	return { machine, ssh: shell.host, shell, shellWithin: limit => shellOn(shell.host, { ...access, signal: limit }) };
 }
 
 /** A diagnosis without root has seen neither the files nor the data of etcd, so sudo for the change alone would be blind. */
@@ -72,5 +74,6 @@ function logInHere(machine: Machine, signal: AbortSignal): NodeLogin {
 			{ next: 'check-nodes' },
 		);
 	}
-	return { machine, ssh: { name, destination: name, sudo: false, isLocal: true }, shell: localShell(name, signal) };
+	const ssh = { name, destination: name, sudo: false, isLocal: true };
+	return { machine, ssh, shell: localShell(name, signal), shellWithin: limit => localShell(name, limit) };
 }

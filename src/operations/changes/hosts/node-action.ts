@@ -1,0 +1,93 @@
+import * as v from 'valibot';
+import { flag, number, text, texts, textsByName, type Infer } from '../../../base/schema.ts';
+import { member } from '../../../model/values.ts';
+
+/** How a host asks its own member of etcd. `flags` name the certificates on that host. */
+export type MemberProbe = Infer<typeof memberProbe>;
+const memberProbe = v.object({ host: text, flags: textsByName, urls: texts });
+
+/** Holds if the member of a host can be interrupted. The hosts ask the members, so the plan needs no connection to etcd. */
+export type VoteCondition = Infer<typeof voteConditionShape>;
+export const voteConditionShape = v.object({
+	kind: v.literal('node'),
+	/** Of the host in the report. */
+	name: text,
+	own: memberProbe,
+	ownId: v.exactOptional(text),
+	others: v.array(memberProbe),
+	/** Empty if the member list is not known. */
+	voters: v.array(member),
+	/** IDs of voters that name a leader, but do not take part in this cluster. */
+	ignored: texts,
+	/** The member may have voted when the plan was made. Then it proves nothing if no member responds. */
+	mayVote: flag,
+});
+
+/** A component that a change concerns. It has either a `unit` or a `pod`. */
+export type NodeService = Infer<typeof service>;
+const service = v.object({
+	component: text,
+	unit: v.exactOptional(text),
+	/** The name of a static pod, with that of its node. */
+	pod: v.exactOptional(text),
+	action: v.picklist(['restart', 'start', 'none']),
+	back: v.picklist(['restart', 'restart-if-down', 'stop', 'none']),
+	/** It worked before, so a failed start fails the plan. */
+	worked: flag,
+});
+
+/** `before` and `after` are salted hashes, or `missing`. The result of a command is known only afterward. */
+export type SavedFile = Infer<typeof savedFile>;
+const savedFile = v.object({ path: text, before: text, after: v.exactOptional(text) });
+
+/** All that a plan changes on one host. */
+export type NodeWork = Infer<typeof work>;
+const work = v.object({
+	planId: text,
+	/** Of the host in the report. */
+	name: text,
+	hostname: text,
+	salt: text,
+	files: v.array(savedFile),
+	/** Paths whose owner or mode changes. */
+	access: v.array(v.object({ path: text, isRecursive: flag })),
+	commands: v.array(texts),
+	undo: v.array(texts),
+	services: v.array(service),
+	/** Other components that need some time to work again. */
+	bystanders: texts,
+	/** False if a restart would make the kubelet read a change that is not part of the plan. */
+	mayRestartKubelet: flag,
+	/** The kubelet sees a change behind a link only when it lists its folder again. */
+	hasLinks: flag,
+	/** Missing if a lost connection leaves nothing to put back. */
+	timerSeconds: v.exactOptional(number),
+	/** Set if the work can interrupt a member of etcd. */
+	votes: v.exactOptional(voteConditionShape),
+	/** Set if the work starts or restarts a member of etcd. */
+	member: v.exactOptional(v.object({ component: text, hadLeader: flag, probe: memberProbe })),
+	/** The old files have this space quota, so they do not come back once the database is larger. */
+	quota: v.exactOptional(v.object({ database: text, bytes: number })),
+});
+
+/** The new text of a file, with placeholders for its secrets. `target` is `path` behind all links. */
+export type NewText = Infer<typeof newText>;
+const newText = v.object({ path: text, target: text, text });
+
+const onNode = { kind: v.literal('node'), host: text, work };
+
+export type NodeAction = Infer<typeof nodeActionShape>;
+export const nodeActionShape = v.variant('operation', [
+	v.object({ ...onNode, operation: v.literal('change'), texts: v.array(newText) }),
+	v.object({ ...onNode, operation: v.picklist(['await', 'keep', 'put-back']) }),
+]);
+
+/** Only root can read it. */
+export function backupFolder({ planId }: Pick<NodeWork, 'planId'>): string {
+	return `/var/lib/quorum/changes/${planId}`;
+}
+
+/** The old files are below it, with their paths. */
+export function savedFilesFolder(work: Pick<NodeWork, 'planId'>): string {
+	return `${backupFolder(work)}/files`;
+}

@@ -1,0 +1,130 @@
+import { t } from '../../../base/localize.ts';
+import { shellCommand } from '../../../base/shell/shell-command.ts';
+import type { PutBack, Step } from '../../plan.ts';
+import type { Trial } from '../request.ts';
+import { backupFolder, savedFilesFolder, type NewText, type NodeService, type NodeWork } from './node-action.ts';
+import { startLimitMs } from './start-progress.ts';
+
+/** The work of a plan on one host. `host` is its name in the plan. */
+export interface HostWork {
+	readonly host: string;
+	readonly work: NodeWork;
+	readonly texts: readonly NewText[];
+}
+
+/** systemd gives a service 90 s to stop, and a script can wait for another one. */
+const scriptMs = 5 * 60_000;
+const awaitMs = startLimitMs + 3 * 60_000;
+
+/** All hosts are changed before the first wait, because a member of etcd needs the others to start. */
+export function trialOf(hosts: readonly HostWork[]): Trial {
+	const awaited = hosts.filter(({ work }) => work.services.length > 0);
+	return { steps: [...hosts.map(changeStep), ...awaited.map(awaitStep)], keep: hosts.map(keepStep) };
+}
+
+function changeStep(hostWork: HostWork): Step {
+	const { host, work, texts } = hostWork;
+	const { name, files, commands, services, votes } = work;
+	const saved = files.filter(({ before }) => before !== 'missing').map(({ path }) => path);
+	const folder = savedFilesFolder(work);
+	const backUp = [
+		['install', '-d', '-m', '700', folder],
+		['cp', '-a', '--parents', ...saved, folder],
+	];
+	return {
+		id: `change-${name}`,
+		title: titleOf(hostWork),
+		action: { kind: 'node', operation: 'change', host, work, texts },
+		command: commandsOn(name, [
+			...(saved.length > 0 ? backUp.map(shellCommand) : []),
+			...texts.map(({ path }) => `# ${t('Edit {0} as the diff shows.', path)}`),
+			...commands.map(shellCommand),
+			...services.flatMap(service => restartCommands(service, service.action)),
+		]),
+		...(votes && { precheck: votes }),
+		putBack: putBackOf(hostWork),
+		canRepeat: true,
+		timeoutMs: scriptMs,
+	};
+}
+
+function titleOf({ work: { name, services, files, access, commands }, texts }: HostWork): string {
+	const paths = (texts.length > 0 ? texts : access).map(({ path }) => path).join(', ');
+	const restarted = namesOf(services.filter(({ action }) => action !== 'none'));
+	if (paths !== '') {
+		return restarted === ''
+			? t('Change {0} on {1}', paths, name)
+			: t('Change {0} on {1}, and restart {2}', paths, name, restarted);
+	}
+	if (restarted === '') {
+		return t('Make the change on {0}', name);
+	}
+	if (files.length === 0 && services.every(({ action }) => action === 'start')) {
+		return t('Start {0} on {1}', restarted, name);
+	}
+	return commands.length === 0
+		? t('Restart {0} on {1}', restarted, name)
+		: t('Make the change on {0}, and restart {1}', name, restarted);
+}
+
+function putBackOf({ host, work }: HostWork): PutBack {
+	const { name, files, access, undo, services, votes } = work;
+	const restore = files.map(({ path, before }) =>
+		before === 'missing' ? ['rm', '-f', path] : ['cp', '-a', `${savedFilesFolder(work)}${path}`, path],
+	);
+	return {
+		title: t('Put back the old state of {0}', name),
+		action: { kind: 'node', operation: 'put-back', host, work },
+		command: commandsOn(name, [
+			...restore.map(shellCommand),
+			...(access.length > 0 ? [`# ${t('Set the owners and modes in {0}.', `${backupFolder(work)}/access.old`)}`] : []),
+			...undo.map(shellCommand),
+			...services.flatMap(service => restartCommands(service, service.back)),
+		]),
+		...(votes && interruptsOnWayBack(work) && { precheck: votes }),
+		timeoutMs: scriptMs + awaitMs,
+	};
+}
+
+export function interruptsOnWayBack({ files, services }: NodeWork): boolean {
+	return files.length > 0 || services.some(({ back }) => back !== 'none');
+}
+
+function restartCommands({ unit, component }: NodeService, verb: NodeService['action' | 'back']): string[] {
+	if (verb === 'none' || verb === 'restart-if-down') {
+		return [];
+	}
+	return unit === undefined
+		? [`# ${t('If {0} has no new process after 20 s, restart the kubelet and end the old process.', component)}`]
+		: ['systemctl daemon-reload', shellCommand(['systemctl', '--no-block', verb, unit])];
+}
+
+function awaitStep({ host, work }: HostWork): Step {
+	return {
+		id: `await-${work.name}`,
+		title: t('Wait for {0} on {1}', namesOf(work.services), work.name),
+		action: { kind: 'node', operation: 'await', host, work },
+		command: '',
+		canRepeat: true,
+		timeoutMs: awaitMs,
+	};
+}
+
+function keepStep({ host, work }: HostWork): Step {
+	return {
+		id: `keep-${work.name}`,
+		title: t('Keep the change on {0}', work.name),
+		action: { kind: 'node', operation: 'keep', host, work },
+		command: '',
+		canRepeat: true,
+		timeoutMs: scriptMs,
+	};
+}
+
+function commandsOn(name: string, lines: readonly string[]): string {
+	return [`# ${name}`, ...lines].join('\n');
+}
+
+function namesOf(services: readonly NodeService[]): string {
+	return services.map(({ component }) => component).join(', ');
+}

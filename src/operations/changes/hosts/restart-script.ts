@@ -1,0 +1,106 @@
+import { shellCommand } from '../../../base/shell/shell-command.ts';
+import { leaderScript } from '../../../host/leader.ts';
+import { processes } from '../../../host/renewal-scripts.ts';
+import { refreshKubelet } from '../../recovery/kubelet-scripts.ts';
+import type { NodeService, NodeWork } from './node-action.ts';
+
+/** Defines `live_members`, which prints the processes that contain a member of etcd, unless they are stopped by a signal. */
+export const liveMembers = `${processes}
+live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ]' /proc/$p/status && echo $p; done; }`;
+
+/**
+ * Each restart returns once the old process has ended. `--no-block`, because etcd is not ready before there is a quorum.
+ *
+ * The processes of a pod are found by its UID, which is in the name of its log folder and in their cgroup. A kubelet that has
+ * never reached an API server neither stops a changed pod nor starts the new one, and a failed pod waits up to 5 minutes. A
+ * restart of the kubelet ends both. No process is ended unless a kubelet runs that starts it again.
+ */
+const library = `${liveMembers}
+await() { left=$(($1 * 2)); shift; until "$@"; do [ $left -gt 0 ] || return 1; left=$((left - 1)); sleep 0.5; done; }
+main_pid() { systemctl show -p MainPID "$1" 2>/dev/null | sed -n 's/^MainPID=\\([1-9].*\\)/\\1/p'; }
+have_ended() { for p in $old; do ! grep -qs '^State:.[^Z]' /proc/$p/status || return 1; done; }
+run_unit() {
+	systemctl daemon-reload || return
+	systemctl reset-failed "$2" 2>/dev/null
+	old=; [ "$1" = start ] || old=$(main_pid "$2")
+	systemctl --no-block "$1" "$2" || return
+	[ "\${2%.service}" != kubelet ] || refreshed=yes
+	await 120 have_ended || :
+}
+restart_if_down() { systemctl is-active "$1" >/dev/null 2>&1 || run_unit restart "$1"; }
+pod_logs() { ls -d /var/log/pods/*_"$1"_*/*/*.log 2>/dev/null; }
+has_new_log() { pod_logs "$1" | grep -qvxF "$logs"; }
+pod_pids() {
+	for d in /var/log/pods/*_"$1"_*; do
+		[ ! -d "$d" ] || grep -lsF "pod\${d##*_}" /proc/[0-9]*/cgroup | cut -d / -f 3
+	done | while read -r p; do grep -qsxE 'pause|conmon' /proc/$p/comm || echo $p; done
+}
+has_kubelet() { [ -n "$(pids kubelet k3s k3s-server k3s-agent)" ]; }
+refresh() {
+	[ -z "$refreshed" ] && [ -n "$may_refresh" ] || return 0
+	refreshed=yes
+	${refreshKubelet}
+}
+end_old() {
+	! have_ended && await 5 has_kubelet || return 0
+	kill $old 2>/dev/null; kill -s CONT $old 2>/dev/null
+	await 10 have_ended || { kill -s KILL $old 2>/dev/null; await 10 have_ended || :; }
+}
+restart_pod() {
+	logs=$(pod_logs "$1") old=$(pod_pids "$1")
+	if [ -z "$old" ] || [ "$2" = failing ]; then
+		refresh || return
+		old=$(pod_pids "$1")
+		end_old
+	else
+		await "$notice_seconds" have_ended || end_old
+		await 15 has_new_log "$1" || refresh
+	fi
+}`;
+
+/** The kubelet watches its folder, and lists it every 20 s. */
+const noticeSeconds = { watched: 5, listed: 25 };
+
+/** Defines `restart_new`, `restart_old` and `is_member_healthy`. */
+export function restartFunctions(work: NodeWork): string {
+	const { services, mayRestartKubelet, hasLinks } = work;
+	const chain = (verbOf: (service: NodeService) => Verb): string =>
+		[...services.flatMap(service => commandFor(service, verbOf(service))), ':'].join(' && ');
+	return `${library}
+refreshed= may_refresh=${mayRestartKubelet ? 'yes' : ''} notice_seconds=${hasLinks ? noticeSeconds.listed : noticeSeconds.watched}
+restart_new() { ${chain(({ action }) => action)}; }
+restart_old() { ${chain(({ back }) => back)}; }
+is_member_healthy() { ${healthCheck(work)}; }`;
+}
+
+type Verb = NodeService['action'] | NodeService['back'];
+
+function commandFor({ unit = '', pod, worked }: NodeService, verb: Verb): string[] {
+	if (verb === 'none') {
+		return [];
+	}
+	if (pod !== undefined) {
+		return [shellCommand(['restart_pod', pod, worked ? 'working' : 'failing'])];
+	}
+	const words = {
+		restart: ['run_unit', 'restart', unit],
+		start: ['run_unit', 'start', unit],
+		stop: ['run_unit', 'stop', unit],
+		'restart-if-down': ['restart_if_down', unit],
+	};
+	return [shellCommand(words[verb])];
+}
+
+/** A member that was down counts once it keeps running, because it may wait for the others. */
+function healthCheck({ member, services }: NodeWork): string {
+	if (!member) {
+		return 'false';
+	}
+	const { flags, urls } = member.probe;
+	const files = ['trusted-ca-file', 'cert-file', 'key-file'].map(flag => flags[flag] ?? '');
+	const hasLeader = shellCommand(['sh', '-c', `${leaderScript}[ "$value" = 1 ]`, 'sh', ...files, ...urls]);
+	const unit = services.find(({ component }) => component === member.component)?.unit;
+	const isReady = unit === undefined ? ':' : `${shellCommand(['systemctl', 'is-active', unit])} >/dev/null`;
+	const keepsRunning = 'old=$(live_members) && sleep 10 && [ -n "$old" ] && [ "$old" = "$(live_members)" ]';
+	return member.hadLeader ? `${hasLeader} && ${isReady}` : keepsRunning;
+}
