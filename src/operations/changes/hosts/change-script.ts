@@ -53,7 +53,9 @@ note() { [ -n "$4" ] || digest "$2" >"$dir/ours.$1"; }
 fetch() {
 	spare=$(beside "$2" old)
 	[ "$3" != missing ] && [ "$(digest "$2")" != "$3" ] && [ "$(digest "$spare")" != "$3" ] || return 0
-	rm -f "$spare" && cp -a "$dir/files$2" "$spare" && flush "$spare" && [ "$(digest "$spare")" = "$3" ]
+	rm -f "$spare" && cp -a "$dir/files$2" "$spare" && flush "$spare" && [ "$(digest "$spare")" = "$3" ] && return
+	rm -f "$spare"
+	return 1
 }
 restore() {
 	[ "$(digest "$2")" != "$3" ] || return 0

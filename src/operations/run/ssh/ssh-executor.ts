@@ -8,19 +8,21 @@ import { localShell } from '../../../host/node/shell.ts';
 import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
 import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 
+export function findPlanHost(hosts: readonly SshHost[], name: string): SshHost {
+	const host = hosts.find(each => each.name === name);
+	if (!host) {
+		throw new ExpectedError(t('The plan does not define an SSH connection to {0}.', name));
+	}
+	return host;
+}
+
 /** Runs commands on the hosts of the plan only. Only the plan runner may use it. */
 export function sshExecutor(
 	hosts: readonly SshHost[],
 	secrets: Readonly<Record<string, HostSecrets>>,
 	sharing: string,
 ): Executor<SshAction, SshCondition> {
-	const hostOf = (name: string): SshHost => {
-		const host = hosts.find(each => each.name === name);
-		if (!host) {
-			throw new ExpectedError(t('The plan does not define an SSH connection to {0}.', name));
-		}
-		return host;
-	};
+	const hostOf = (name: string): SshHost => findPlanHost(hosts, name);
 	const runOf = async ({ host, argv, stdin, file: path }: SshAction, { deadline: signal }: StepRun): Promise<Ran> => {
 		// A plan can be resumed by another process, so it names the packed file.
 		using opened = path === undefined ? undefined : await openEtcdPath(path, signal);
