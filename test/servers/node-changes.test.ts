@@ -24,7 +24,8 @@ describe('A change to a host with etcd under systemd', function () {
 	const read = host => host.run(`cat ${path}`);
 	const pidOf = host => host.run('systemctl show -p MainPID etcd');
 	const awaitVote = host => until(host, `${metrics} | grep -x 'etcd_server_has_leader 1'`);
-	const metrics = 'cd /etc/etcd/pki; curl -m 2 --cacert ca.crt --cert server.crt --key server.key https://localhost:2379/metrics';
+	const metrics =
+		'cd /etc/etcd/pki; curl -m 2 --cacert ca.crt --cert server.crt --key server.key https://localhost:2379/metrics';
 	const planEdit = async (host, edit, timerSeconds?) =>
 		changes.plan(healthy, [await changes.edit(healthy, host, path, edit)], timerSeconds);
 	const assertOldState = async host => {
@@ -71,7 +72,10 @@ describe('A change to a host with etcd under systemd', function () {
 		const plan = await planEdit(first, text => `${harmless(text)}S3_SECRET_KEY=${typed}\n`);
 		await changes.complete(plan);
 		assert.equal(await read(first), `${harmless(originals.get(first))}S3_SECRET_KEY=${typed}\n`);
-		assert.equal(await first.run(`stat -c '%U:%G %a' ${path}; ls -A /etc/default | grep -c quorum || true`), 'root:etcd 640\n0\n');
+		assert.equal(
+			await first.run(`stat -c '%U:%G %a' ${path}; ls -A /etc/default | grep -c quorum || true`),
+			'root:etcd 640\n0\n',
+		);
 		assert.notEqual(await pidOf(first), pid);
 		const backup = `/var/lib/quorum/changes/${plan.id}`;
 		assert.equal(await first.run(`stat -c %a ${backup}; cat ${backup}/files${path}`), `700\n${originals.get(first)}`);
@@ -89,7 +93,10 @@ describe('A change to a host with etcd under systemd', function () {
 		const plan = await changes.plan(run, edits);
 		const leader = run.collected.facts.statuses.find(({ answer }) => answer.leaderId === answer.memberId).memberName;
 		const changing = plan.steps.filter(({ putBack }) => putBack);
-		assert.deepEqual(changing.map(({ trial }) => trial), [0, 1, 2]);
+		assert.deepEqual(
+			changing.map(({ trial }) => trial),
+			[0, 1, 2],
+		);
 		assert.equal(changing.at(-1).id, `change-${leader}`);
 		await changes.complete(plan);
 	});
@@ -198,7 +205,9 @@ describe('A change to a host with etcd under systemd', function () {
 		await assert.rejects(changes.plan(run, [await changes.edit(run, first, path, harmless)]), refusal);
 		assert.equal(await pidOf(first), pid);
 		await assertOldState(first);
-		const start = await changes.plan(run, [{ kind: 'run-service', host: third.name, components: ['etcd'], action: 'start' }]);
+		const start = await changes.plan(run, [
+			{ kind: 'run-service', host: third.name, components: ['etcd'], action: 'start' },
+		]);
 		await changes.complete(start);
 		await third.run('systemctl is-active etcd');
 	});
@@ -223,9 +232,19 @@ describe('A change to a host with etcd under systemd', function () {
 		const run = await changes.diagnose();
 		const line = originals.get(first).split('\n').length;
 		const edits = [{ kind: 'remove', line, name: 'ETCD_LISTEN_METRICS_URLS' }];
-		const fixes = hosts.map(({ name }) => ({ kind: 'edit-file', host: name, path, component: 'etcd', edits, origin: 'default' }));
+		const fixes = hosts.map(({ name }) => ({
+			kind: 'edit-file',
+			host: name,
+			path,
+			component: 'etcd',
+			edits,
+			origin: 'default',
+		}));
 		const plan = await changes.plan(run, fixes);
-		assert.deepEqual(plan.steps.filter(({ putBack }) => putBack).map(({ trial }) => trial), [0, 0, 0]);
+		assert.deepEqual(
+			plan.steps.filter(({ putBack }) => putBack).map(({ trial }) => trial),
+			[0, 0, 0],
+		);
 		await changes.complete(plan);
 		await Promise.all(hosts.map(assertOldState));
 		await cluster.etcdctl('put /shop/after yes');
@@ -252,7 +271,11 @@ describe('A change to a host with etcd under systemd', function () {
 
 	it('reads only small text files', async () => {
 		await first.run('printf "\\377" >/run/binary; head -c 2000000 /dev/zero | tr "\\0" x >/run/large');
-		const refusals = { '/run/binary': /not a UTF-8 text/, '/run/large': /larger than 1 MiB/, '/dev/zero': /not a regular file/ };
+		const refusals = {
+			'/run/binary': /not a UTF-8 text/,
+			'/run/large': /larger than 1 MiB/,
+			'/dev/zero': /not a regular file/,
+		};
 		for (const [file, refusal] of Object.entries(refusals)) {
 			await assert.rejects(changes.edit(healthy, first, file, harmless), refusal);
 		}

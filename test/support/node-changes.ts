@@ -18,7 +18,7 @@ import { yesHost } from './plans.ts';
 const signal = new AbortController().signal;
 
 export function runPlan(plan, folder: string, more = {}) {
-	const connection = { name: '', endpoints: [], readOnly: false };
+	const connection = { name: '', endpoints: [], access: 'operations' };
 	return executePlan(plan, { connection, secrets: {}, folder }, yesHost(more));
 }
 

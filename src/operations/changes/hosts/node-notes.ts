@@ -47,7 +47,10 @@ export function listWaysBack(work: NodeWork): string[] {
 		notes.push(t('The old state is saved in {0} on each changed host. Only root can read it.', backupFolder(work)));
 	}
 	if (timerSeconds !== undefined) {
-		const timer = t('If the connection is lost, the host puts the old state back after {0} min.', minutesOf(timerSeconds));
+		const timer = t(
+			'If the connection is lost, the host puts the old state back after {0} min.',
+			minutesOf(timerSeconds),
+		);
 		notes.push(member ? `${timer} ${t('A healthy etcd member keeps the change.')}` : timer);
 	}
 	return notes;

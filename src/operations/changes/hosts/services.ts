@@ -82,7 +82,12 @@ function assertRestartable(one: HostComponent, all: readonly HostComponent[], { 
 	const broken = starters.find(each => !each.process || (!all.includes(each) && !works(each, state)));
 	if (broken && !all.includes(broken)) {
 		throw new ExpectedError(
-			t('{0} on {1} is not working, so it could not start {2} again. Fix it first.', broken.component, name, one.component),
+			t(
+				'{0} on {1} is not working, so it could not start {2} again. Fix it first.',
+				broken.component,
+				name,
+				one.component,
+			),
 		);
 	}
 }

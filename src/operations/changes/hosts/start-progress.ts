@@ -107,6 +107,7 @@ export function describeFailedStart(component: string, host: string, progress: P
 
 function findOwnError(one: HostComponent, state: HostState): string | undefined {
 	const { reasons, lastError, ending } = explainLastRun(one, state);
-	const logged = (ending === 'error' ? lastError : undefined) ?? reasons[0]?.line ?? finalError(one, state) ?? lastError;
+	const logged =
+		(ending === 'error' ? lastError : undefined) ?? reasons[0]?.line ?? finalError(one, state) ?? lastError;
 	return logged ?? (one.process ? one.health?.detail : one.log?.lines.at(-1));
 }

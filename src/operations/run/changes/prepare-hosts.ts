@@ -24,11 +24,14 @@ export async function prepareHostChanges(
 		logins.set(name, login);
 		return login;
 	};
-	const withMember = machinesOf(run.collected.facts.hosts ?? []).filter(({ state }) => memberComponents(state).length > 0);
+	const withMember = machinesOf(run.collected.facts.hosts ?? []).filter(
+		({ state }) => memberComponents(state).length > 0,
+	);
 	const planning: HostPlanning = {
 		...context,
 		timerSeconds,
-		surveyVotes: async login => surveyVotes(login, await reached(withMember.map(({ name }) => logIn(name))), run, signal),
+		surveyVotes: async login =>
+			surveyVotes(login, await reached(withMember.map(({ name }) => logIn(name))), run, signal),
 	};
 	const byHost = [...Map.groupBy(changes, ({ host }) => host)];
 	const planned = await Promise.all(byHost.map(async ([name, own]) => planHostWork(await logIn(name), own, planning)));
@@ -38,7 +41,9 @@ export async function prepareHostChanges(
 		trials: groups.map(trialOf),
 		hosts: (await reached([...logins.values()])).map(({ ssh }) => ssh),
 		diffs: planned.flatMap(({ diffs }) => diffs),
-		notes: [...new Set([...planned.flatMap(({ notes }) => notes), ...planned.flatMap(({ work }) => listWaysBack(work))])],
+		notes: [
+			...new Set([...planned.flatMap(({ notes }) => notes), ...planned.flatMap(({ work }) => listWaysBack(work))]),
+		],
 	};
 }
 

@@ -82,7 +82,9 @@ async function change(job: Job, texts: readonly NewText[]): Promise<undefined> {
 		throw changedMeanwhile(ran.stdout.trim(), work.name);
 	}
 	if (ran.code === refusals.notSaved) {
-		throw new ExpectedError(t('Nothing was changed on {0}, because a file could not be written: {1}', work.name, errorOf(ran)));
+		throw new ExpectedError(
+			t('Nothing was changed on {0}, because a file could not be written: {1}', work.name, errorOf(ran)),
+		);
 	}
 	if (ran.code === refusals.failed) {
 		throw new ExpectedError(t('The change failed on {0}, which has its old state again: {1}', work.name, errorOf(ran)));
@@ -140,7 +142,11 @@ function withTimer(error: unknown, { name, timerSeconds, member }: NodeWork): un
 	if (!(error instanceof ExpectedError) || timerSeconds === undefined) {
 		return error;
 	}
-	const timer = t('Unless the change was confirmed, {0} puts its old state back within {1} min.', name, minutesOf(timerSeconds));
+	const timer = t(
+		'Unless the change was confirmed, {0} puts its old state back within {1} min.',
+		name,
+		minutesOf(timerSeconds),
+	);
 	const sentences = [error.message.replace(/\.?$/, '.'), timer, member && t('A healthy etcd member keeps the change.')];
 	return new ExpectedError(sentences.filter(Boolean).join(' '));
 }
@@ -159,7 +165,9 @@ async function restore(job: Job): Promise<void> {
 		);
 	}
 	if (ran.code === refusals.quota) {
-		throw new ExpectedError(t('The database on {0} is larger than its old space quota, so nothing was put back.', work.name));
+		throw new ExpectedError(
+			t('The database on {0} is larger than its old space quota, so nothing was put back.', work.name),
+		);
 	}
 	outputOf(work.name, ran);
 }
@@ -181,5 +189,7 @@ async function runWork({ shell, work }: Job, { argv, stdin }: HostScript): Promi
 /** kubeadm ends with a hint at its stack trace. */
 function errorOf({ stderr }: Ran): string {
 	const lines = stderr.trim().split('\n');
-	return lines.findLast(line => /error|cannot|no space/i.test(line) && !line.includes('stack trace')) ?? lines.at(-1) ?? '';
+	return (
+		lines.findLast(line => /error|cannot|no space/i.test(line) && !line.includes('stack trace')) ?? lines.at(-1) ?? ''
+	);
 }

@@ -43,6 +43,10 @@ export async function completeText(shell: HostShell, work: NodeWork, { path, tar
 
 export function changedMeanwhile(path: string, host: string): ExpectedError {
 	return new ExpectedError(
-		t('{0} on {1} has changed since Quorum read it, and was not overwritten. Start again from the present file.', path, host),
+		t(
+			'{0} on {1} has changed since Quorum read it, and was not overwritten. Start again from the present file.',
+			path,
+			host,
+		),
 	);
 }
