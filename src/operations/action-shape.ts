@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { flag, number, schemaOf, text, texts, type Infer } from '../base/schema.ts';
 import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
 import { diagnoseActionShape } from './changes/diagnosis-shape.ts';
+import { nodeActionShape, voteConditionShape, type VoteCondition } from './changes/hosts/node-action.ts';
 import { objectActionShape, objectConditionShape, type ObjectCondition } from './changes/object-step.ts';
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
@@ -51,6 +52,7 @@ export const actionShape = v.variant('kind', [
 	fileAction,
 	kubernetesActionShape,
 	objectActionShape,
+	nodeActionShape,
 	diagnoseActionShape,
 	v.object({ kind: v.literal('manual'), instructions: texts }),
 ]);
@@ -110,7 +112,14 @@ export interface AllOf {
 }
 
 export type Condition =
-	EtcdCondition | SshCondition | LogCondition | FileCondition | KubernetesCondition | ObjectCondition | AllOf;
+	| EtcdCondition
+	| SshCondition
+	| LogCondition
+	| FileCondition
+	| KubernetesCondition
+	| ObjectCondition
+	| VoteCondition
+	| AllOf;
 const inner: v.GenericSchema<Condition> = v.lazy(() => conditionShape);
 export const conditionShape = schemaOf<Condition>()(
 	v.variant('kind', [
@@ -120,6 +129,7 @@ export const conditionShape = schemaOf<Condition>()(
 		fileCondition,
 		kubernetesConditionShape,
 		objectConditionShape,
+		voteConditionShape,
 		v.object({ kind: v.literal('all'), conditions: v.array(inner) }),
 	]),
 );

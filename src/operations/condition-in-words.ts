@@ -18,6 +18,8 @@ export function conditionInWords(condition: Condition): string {
 			return kubernetesConditionInWords(condition);
 		case 'object':
 			return objectConditionInWords(condition);
+		case 'node':
+			return t('the quorum of etcd does not depend on the member on {0}', condition.name);
 		case 'all':
 			return condition.conditions.map(conditionInWords).join('; ');
 		case 'file':

@@ -125,7 +125,9 @@ async function demandPrecheck(precheck: Condition | undefined, asker: Asker): Pr
 /** A condition on a host says itself what is missing. */
 function requirementOf(condition: Condition): string {
 	const parts = condition.kind === 'all' ? condition.conditions : [condition];
-	return parts.every(({ kind }) => kind === 'ssh') ? '' : t('Required: {0}.', conditionInWords(condition));
+	return parts.every(({ kind }) => kind === 'ssh' || kind === 'node')
+		? ''
+		: t('Required: {0}.', conditionInWords(condition));
 }
 
 async function act(step: Step, asker: Asker, host: Pick<PlanHost, 'byHand'>): Promise<string | undefined> {

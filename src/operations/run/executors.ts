@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { etcdExecutor } from './etcd/executor.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
+import { nodeExecutor } from './ssh/node-executor.ts';
 import { sshExecutor } from './ssh/ssh-executor.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
 import type { Executors } from '../executor.ts';
@@ -38,6 +39,7 @@ export async function openExecutors(
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),
 		ssh: sshExecutor(hosts, hostSecrets, sharing),
+		node: nodeExecutor(hosts, hostSecrets, sharing),
 		object: objectExecutor(hosts, hostSecrets),
 		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),
 	};

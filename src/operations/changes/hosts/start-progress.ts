@@ -77,13 +77,17 @@ function hasExited(one: HostComponent, { state, earlier, since }: StartView): bo
 	const before = earlier && componentIn(earlier, one.component);
 	const wasAbsent = before !== undefined && !before.process && !one.process;
 	if (one.supervisor === 'static-pod') {
-		const runs = one.log?.runs?.filter(({ first }) => first >= since).length ?? 0;
+		const runs = countRuns(one, since);
 		const hasEnded = runs === 1 && wasAbsent && before.log?.source === one.log?.source;
 		return runs > 1 || (hasEnded && explainLastRun(one, state).ending !== 'signal');
 	}
 	const formerPid = before && newProcessOf(before, since)?.pid;
 	const isGone = wasAbsent && one.unit?.active !== 'activating' && state.now - since > 2 * steadyMs;
 	return hasUnitFailed(one) || isGone || (formerPid !== undefined && formerPid !== one.process?.pid);
+}
+
+function countRuns({ log }: HostComponent, since: number): number {
+	return log?.runs?.filter(({ first }) => first >= since).length ?? 0;
 }
 
 /** The restart has reset the result and the counter. */
