@@ -19,6 +19,7 @@ export type StateQuestion =
 	| 'config'
 	| 'folder'
 	| 'members'
+	| 'access'
 	| 'survey'
 	| 'stamps'
 	| 'digests'

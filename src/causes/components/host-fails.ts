@@ -16,6 +16,8 @@ import { isOwnAddress } from '../../host/analysis/condition.ts';
 import { componentIn, isEmptyServer, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { leaseHolders } from '../../host/analysis/runs.ts';
 import { joinSameSentences } from '../../host/analysis/same-sentences.ts';
+import { keepSafeChanges } from '../../host/changes/allow-changes.ts';
+import { cureCredentials } from '../../host/changes/cure-credentials.ts';
 import { withoutEmptyStart } from '../../host/reasons/explain-empty-server.ts';
 import { explainHost, faultsOf, isOfMachine } from '../../host/reasons/explain-host.ts';
 import {
@@ -76,6 +78,8 @@ export default cause({
 		...dependencyFacts,
 		'leases',
 		'certificateSigningRequests',
+		'kubeadmConfig',
+		'kubernetesCertificates',
 	],
 	explains: nodeSymptoms,
 	explainsAny: true,
@@ -90,6 +94,8 @@ export default cause({
 					viewFromCluster(one, machine, facts, findings),
 				),
 			)
+			.map(each => cureCredentials(each, machines, facts))
+			.map(keepSafeChanges)
 			.map(withoutEmptyStart)
 			.map(each => addInterruptedMember(each, facts));
 		// A member that runs without quorum, and the API server above it, show the fault of the cluster.
@@ -253,8 +259,9 @@ function listOfWorkloads(
 }
 
 /** A file or the state of a process shows it. For a step that discards data, that is not enough. */
-function isMeasured({ id, findings, steps, needsReplacement }: HostExplanation): boolean {
-	const isSeen = findings.length > 0 || id === serviceStopped().id || id === processSuspended().id;
+function isMeasured({ id, findings, steps, needsReplacement, isConfirmed }: HostExplanation): boolean {
+	const isSeen =
+		isConfirmed === true || findings.length > 0 || id === serviceStopped().id || id === processSuspended().id;
 	return isSeen && !needsReplacement && !steps.some(discardsData);
 }
 

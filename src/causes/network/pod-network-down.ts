@@ -17,6 +17,7 @@ import {
 	dependentsOf,
 	workloadsInWords,
 } from '../../kubernetes/analysis/dependents.ts';
+import { findAddressLeak } from '../../kubernetes/steps/leaked-addresses.ts';
 import { lookUp } from '../../kubernetes/analysis/lookup.ts';
 import { controllerOf } from '../../kubernetes/analysis/owners.ts';
 import {
@@ -151,37 +152,59 @@ function* sandboxFaults(facts: ObjectFacts): Generator<NetworkFault> {
 		// A plugin that starts fails some first attempts.
 		const first = all.find(({ pod }) => isFull || !isStarting(pod, facts.now));
 		if (first) {
-			const known = explainPodError(first.message);
-			const failure = known
-				? t('the network plugin fails on {0}: {1}', namesOf(names), known.because)
-				: t('the network plugin fails on {0}', namesOf(names));
+			const found = isFull ? explainFullRange(first, names, facts) : explainPluginError(first, names, facts);
 			yield {
+				...found,
 				idle: t('New pods get no network'),
-				because: isFull ? t('there are no free pod IP addresses on {0}', namesOf(names)) : failure,
 				evidence: [
 					t('Pod {0}: {1}', first.pod.metadata.name, wholeMessage(first.message)),
 					...describeConfiguration(facts, nodeNameOf(first.pod)),
-					...(isFull && coversInDetail(facts.pods) ? [addressesInUse(facts, first.pod)] : []),
+					...found.evidence,
 				],
-				action: isFull
-					? [
-							manual(
-								t(
-									'Move pods to other nodes, or enlarge the address range. If a node has few pods, its network plugin has not released old addresses.',
-								),
-							),
-							...(known?.steps(installationOf(facts)) ?? []),
-						]
-					: [
-							...(known?.steps(installationOf(facts)) ?? [
-								manual(t('Fix what the message reports, in the network plugin or in /etc/cni/net.d.')),
-							]),
-							diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
-						],
 				broken: names.map(name => `Network/${name}`),
 			};
 		}
 	}
+}
+
+type SandboxFault = Pick<NetworkFault, 'because' | 'evidence' | 'action'>;
+
+function explainPluginError({ message }: Stall, names: readonly string[], facts: ObjectFacts): SandboxFault {
+	const known = explainPodError(message);
+	return {
+		because: known
+			? t('the network plugin fails on {0}: {1}', namesOf(names), known.because)
+			: t('the network plugin fails on {0}', namesOf(names)),
+		evidence: [],
+		action: [
+			...(known?.steps(installationOf(facts)) ?? [
+				manual(t('Fix what the message reports, in the network plugin or in /etc/cni/net.d.')),
+			]),
+			diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
+		],
+	};
+}
+
+/** The number of pods tells a full range from addresses that were not released. */
+function explainFullRange({ pod, message }: Stall, names: readonly string[], facts: ObjectFacts): SandboxFault {
+	const node = nodeNameOf(pod) ?? '';
+	const because = t('there are no free pod IP addresses on {0}', namesOf(names));
+	const holders = findPodsOnNode(facts.pods?.objects ?? [], node).filter(
+		each => usesPodNetwork(each) && hasSandbox(each),
+	);
+	const isCounted = coversInDetail(facts.pods);
+	const leak = isCounted ? findAddressLeak(message, node, holders.length) : undefined;
+	if (leak) {
+		return { because, evidence: [leak.evidence], action: leak.steps };
+	}
+	const text = t(
+		'Move pods to other nodes, or enlarge the address range. If a node has few pods, its network plugin has not released old addresses.',
+	);
+	return {
+		because,
+		evidence: isCounted ? [t('Pods on {0} that have an address: {1}.', node, holders.length)] : [],
+		action: [manual(text), ...(explainPodError(message)?.steps(installationOf(facts)) ?? [])],
+	};
 }
 
 /** Fewer pods can each lack a volume. Quorum default. */
@@ -214,15 +237,6 @@ function* lostSandboxFaults(facts: ObjectFacts): Generator<NetworkFault> {
 			broken: pods,
 		};
 	}
-}
-
-/** Tells a full range from addresses that were not released. */
-function addressesInUse({ pods }: ObjectFacts, waiting: KubeObject): string {
-	const node = nodeNameOf(waiting) ?? '';
-	const holders = (pods?.objects ?? []).filter(
-		pod => nodeNameOf(pod) === node && usesPodNetwork(pod) && hasSandbox(pod),
-	);
-	return t('Pods on {0} that have an address: {1}.', node, holders.length);
 }
 
 /** A runtime uses only the first file of its folder. */

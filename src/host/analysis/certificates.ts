@@ -11,6 +11,11 @@ export function certificateAt({ certificates }: HostState, path: string | undefi
 	return certificates.find(each => each.path === path);
 }
 
+/** Whether the CA in this file has signed a certificate of the host, other than a CA. */
+export function hasSignedAny(path: string, { certificates }: HostState): boolean {
+	return certificates.some(({ isAuthority, signedBy }) => !isAuthority && signedBy.includes(path));
+}
+
 export function kubeconfigOf(component: HostComponent, { kubeconfigs }: HostState): HostKubeconfig | undefined {
 	return kubeconfigs.find(({ path }) => path === pathOf(component, 'kubeconfig'));
 }

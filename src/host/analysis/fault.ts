@@ -32,6 +32,8 @@ export interface Fault {
 	readonly effect?: string | undefined;
 	/** Further checks whose findings about this node follow from it. */
 	readonly explains?: readonly CheckId[] | undefined;
+	/** The certificates, keys or kubeconfigs that are at fault. A change replaces `steps` if it can cure them all. */
+	readonly files?: readonly string[] | undefined;
 	/** Of the cause; the default is the remedy of the check. */
 	readonly steps?: readonly Step[] | undefined;
 }

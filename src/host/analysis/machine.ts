@@ -59,10 +59,20 @@ const ownFiles: Readonly<Record<string, readonly HostFile['use'][]>> = {
 };
 
 /** The files that configure a component. */
-export function filesOf({ component, manifests, unit }: HostComponent, { files }: HostState): HostFile[] {
+export function filesOf(
+	{ component, manifests, unit }: HostComponent,
+	{ files }: Pick<HostState, 'files'>,
+): HostFile[] {
 	const isOwn = ({ path, use }: HostFile): boolean =>
 		use === 'unit' ? unit !== undefined && path.includes(`/${unit.name}`) : (ownFiles[component] ?? []).includes(use);
 	return [...manifests.flatMap(path => files.filter(file => file.path === path)), ...files.filter(isOwn)];
+}
+
+/** The last value of a setting in the unit of a component and its drop-ins. */
+export function findUnitSetting(one: HostComponent, state: Pick<HostState, 'files'>, name: string): string | undefined {
+	const units = filesOf(one, state).filter(({ use }) => use === 'unit');
+	const lines = units.flatMap(({ text }) => text.split('\n')).map(line => line.trim());
+	return lines.findLast(line => line.startsWith(`${name}=`))?.slice(name.length + 1);
 }
 
 /** A setting in a file of a host: the first line that contains `text` and is no comment. */

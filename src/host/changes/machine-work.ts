@@ -1,6 +1,7 @@
 import { folderOf, pathIn } from '../../base/host-paths.ts';
 import type {
 	AccessChange,
+	AuthorityChange,
 	KernelChange,
 	MachineChange,
 	MachineWork,
@@ -22,6 +23,8 @@ export function workOf(change: MachineChange): MachineWork {
 			return setKernelParameter(change);
 		case 'remake-credentials':
 			return remakeWithKubeadm(change);
+		case 'restore-authority':
+			return installAuthority(change);
 	}
 }
 
@@ -83,3 +86,18 @@ function setKernelParameter({ name, value, was, wrongFiles = [], newFile }: Kern
 		undo: [['sysctl', '-w', `${name}=${was}`]],
 	};
 }
+
+function installAuthority({ path, der, signed, backup }: AuthorityChange): MachineWork {
+	const [copy, old] = [`${backup}/${path.slice(1).replaceAll('/', '-')}`, `${path}~`];
+	const lines = ['-----BEGIN CERTIFICATE-----', ...(der.match(/.{1,64}/g) ?? []), '-----END CERTIFICATE-----'];
+	const commands = [
+		makePrivateFolder(backup),
+		writeLines(copy, lines),
+		// One command, so that a person who pastes them all installs nothing that has failed the test.
+		['sh', '-c', installIfSigner, 'sh', copy, path, ...signed],
+	];
+	return { ...noWork, files: [path, old, copy], commands };
+}
+
+const installIfSigner =
+	'ca=$1 file=$2; shift 2; openssl verify -no-CApath -CAfile "$ca" "$@" && install -b -m 644 "$ca" "$file"';

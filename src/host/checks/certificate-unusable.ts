@@ -7,6 +7,7 @@ import {
 	certificateAt,
 	certificatesInUse,
 	certificateSymptoms,
+	hasSignedAny,
 	kubeconfigOf,
 	pathOf,
 	shortName,
@@ -15,7 +16,7 @@ import {
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { componentIn, isRead, placeIn, type Machine } from '../analysis/machine.ts';
 import { findOngoingErrors } from '../analysis/ongoing-errors.ts';
-import { byHand, run } from '../analysis/steps.ts';
+import { byHand } from '../analysis/steps.ts';
 
 /** After a copy from another node or a manual renewal, a certificate can belong to another key or another CA. */
 export default hostCheck({
@@ -25,8 +26,9 @@ export default hostCheck({
 	severity: 'warning',
 	layer: 'setup',
 	reads: ['certificates'],
-	*faults(machine) {
+	*faults(machine, _params, all) {
 		const { name, state } = machine;
+		const refusing = findRefusingAuthority(machine, all);
 		const faultOf = (one: HostCertificate, because: string, steps: Step[]): Fault => {
 			const users = usersOf(one, state);
 			return {
@@ -34,21 +36,21 @@ export default hostCheck({
 				because,
 				place: users[0] && placeIn(users[0], state, one.path),
 				breaks: users,
+				files: [one.path],
 				explains: certificateSymptoms,
 				steps,
 			};
 		};
 		for (const one of certificatesInUse(state)) {
-			const authority = certificateAt(state, one.signedBy[0]);
 			if (one.pair === 'differs' && !one.isAuthority) {
 				const because = t('the key of {0} does not match the certificate', shortName(one));
-				yield faultOf(one, because, replace(one, authority, machine));
+				yield faultOf(one, because, replace(one, machine));
 			} else if (
 				!one.certificate &&
-				(one.pair !== 'unknown' || isUnreadable(one, state)) &&
+				(one.pair !== 'unknown' || isUnreadable(one, state) || one === refusing) &&
 				one.path.endsWith('.crt')
 			) {
-				yield faultOf(one, t('{0} contains no certificate', shortName(one)), replace(one, undefined, machine));
+				yield faultOf(one, t('{0} contains no certificate', shortName(one)), replace(one, machine));
 			}
 		}
 		const etcd = componentIn(state, 'etcd');
@@ -66,7 +68,9 @@ export default hostCheck({
 			const fault = faultOf(serving, t('{0} contains no certificate', serving.path), [byHand(machine, text)]);
 			yield { ...fault, breaks: [kubelet] };
 		}
-		for (const { one, authority, verifier, isRefused } of isRead(state, 'certificates') ? trustsOf(state) : []) {
+		for (const { one, authority, verifier, isRefused } of isRead(state, 'certificates')
+			? trustsOf(state, refusing !== undefined)
+			: []) {
 			if (one?.certificate && authority?.certificate && !isSignedBy(one, authority, state, isRefused)) {
 				const because = t(
 					'{0} is not signed by {1}, the CA that {2} trusts',
@@ -74,7 +78,7 @@ export default hostCheck({
 					shortName(authority),
 					verifier,
 				);
-				const fault = faultOf(one, because, replace(one, authority, machine));
+				const fault = faultOf(one, because, replace(one, machine));
 				const distrusting = isRefused && verifier !== 'etcd' ? listDistrusting(state) : [];
 				const isOfClient = /\.(?:conf|pem)$/.test(one.path);
 				yield {
@@ -103,10 +107,19 @@ function isUnreadable(one: HostCertificate, state: HostState): boolean {
 	);
 }
 
+/** The peer CA of etcd, if it has signed no certificate of its host, and etcd tells its peers that their CA is unknown. */
+function findRefusingAuthority({ name, state }: Machine, all: readonly Machine[]): HostCertificate | undefined {
+	const authority = certificateAt(state, pathOf(componentIn(state, 'etcd'), 'peer-trusted-ca-file'));
+	const tests = all
+		.flatMap(other => other.state.connections ?? [])
+		.filter(({ service, target }) => service === 'etcd-peer' && target === name);
+	const isRefusing = tests.length > 0 && tests.every(({ detail = '' }) => detail.includes('alert unknown ca'));
+	return authority && isRefusing && !hasSignedAny(authority.path, state) ? authority : undefined;
+}
+
 /** A CA that has signed no certificate of its host is one fault, however many that concerns. */
 function describeForeignAuthority(authority: HostCertificate, machine: Machine): Partial<Fault> {
-	const { certificates } = machine.state;
-	if (certificates.some(({ isAuthority, signedBy }) => !isAuthority && signedBy.includes(authority.path))) {
+	if (hasSignedAny(authority.path, machine.state)) {
 		return {};
 	}
 	const text = t(
@@ -115,6 +128,7 @@ function describeForeignAuthority(authority: HostCertificate, machine: Machine):
 	);
 	return {
 		because: t('the CA {0} has signed none of the certificates of its host', authority.path),
+		files: [authority.path],
 		steps: [byHand(machine, text)],
 	};
 }
@@ -128,7 +142,7 @@ interface Trust {
 }
 
 /** Who verifies which certificate, as far as both are on this host. */
-function trustsOf(state: HostState): Trust[] {
+function trustsOf(state: HostState, refusesPeers: boolean): Trust[] {
 	const [etcd, server] = [componentIn(state, 'etcd'), componentIn(state, 'kube-apiserver')];
 	const at = (component: HostComponent | undefined, flag: string) => certificateAt(state, pathOf(component, flag));
 	const peers = (state.connections ?? []).filter(({ service }) => service === 'etcd-peer');
@@ -140,7 +154,7 @@ function trustsOf(state: HostState): Trust[] {
 			one: at(etcd, 'peer-cert-file'),
 			authority: at(etcd, 'peer-trusted-ca-file'),
 			verifier: 'etcd',
-			isRefused: peers.length > 0 && peers.every(({ outcome }) => outcome === 'untrusted'),
+			isRefused: refusesPeers || (peers.length > 0 && peers.every(({ outcome }) => outcome === 'untrusted')),
 		},
 		...findDistrustedServer(state, at(server, 'tls-cert-file'), at(server, 'client-ca-file')),
 		...clients.map(client => ({
@@ -178,40 +192,10 @@ function isSignedBy(one: HostCertificate, authority: HostCertificate, state: Hos
 	return isUnknown || chain.has(authority.path);
 }
 
-/** Unless it has signed most of the other certificates that it should have, the CA may be the file that was replaced. */
-function isOfCluster(authority: HostCertificate, faulty: HostCertificate, state: HostState): boolean {
-	const others = state.certificates.filter(each => each !== faulty && !each.isAuthority);
-	const signed = others.filter(({ signedBy }) => signedBy.includes(authority.path));
-	const expected = trustsOf(state).flatMap(trust => (trust.authority === authority ? [trust.one] : []));
-	return signed.length > others.filter(each => expected.includes(each) && !signed.includes(each)).length;
-}
-
-/** What `kubeadm certs renew` calls its files. It keeps the names in a certificate, and creates a new key. */
-const renewable =
-	/^\/etc\/kubernetes\/(?:pki\/(apiserver|apiserver-(?:etcd|kubelet)-client|front-proxy-client|etcd\/(?:server|peer))\.crt|((?:admin|controller-manager|scheduler)\.conf))$/;
-
-function replace(one: HostCertificate, authority: HostCertificate | undefined, machine: Machine): Step[] {
-	const { state } = machine;
-	const [, certificate, kubeconfig] = renewable.exec(one.path) ?? [];
-	const name = certificate?.replace('/', '-') ?? kubeconfig;
-	// A copy of another server's certificate has the wrong names.
-	const hasOwnNames = one.pair === 'differs' || !one.certificate?.serverAuth;
-	if (name === undefined || authority?.pair !== 'matches' || !isOfCluster(authority, one, state) || !hasOwnNames) {
-		const text = t(
-			'Compare the CA certificates with those of another node, and restore the files that differ from a backup. If the CA is right, issue {0} again from it. Do not create a new CA.',
-			one.path,
-		);
-		return [byHand(machine, text)];
-	}
-	const backup = `/etc/kubernetes/backup-${state.now}`;
-	const backUp = run(
-		machine,
-		t('Back up the certificates.'),
-		['mkdir', '-m', '700', '-p', backup],
-		['cp', '-a', '-n', kubeconfig === undefined ? '/etc/kubernetes/pki' : one.path, backup],
+function replace(one: HostCertificate, machine: Machine): Step[] {
+	const text = t(
+		'Compare the CA certificates with those of another node, and restore the files that differ from a backup. If the CA is right, issue {0} again from it. Do not create a new CA.',
+		one.path,
 	);
-	return [
-		{ ...backUp, intent: { to: 'follow-recipe' } },
-		run(machine, t('Issue a new certificate and key.'), ['kubeadm', 'certs', 'renew', name]),
-	];
+	return [byHand(machine, text)];
 }

@@ -6,6 +6,7 @@ import { nodeSnapshotsInWords } from '../../storage/analysis/node-snapshots.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { componentIn, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
+import { findWidestMount } from '../analysis/widest-mount.ts';
 
 /** The runtime, the kubelet and etcd stop if they cannot write. Before that, the kubelet evicts pods and deletes images. */
 export default hostCheck({
@@ -86,19 +87,20 @@ function unwritable(disk: FileSystem, machine: Machine): Fault | undefined {
 		'Free space on {0}, or enlarge it. Old logs and backups are safe to move. Do not delete files in the data directory of etcd.',
 		mountPoint,
 	);
+	const widest = findWidestMount(disk, machine.state);
 	// etcd reserves 64 MB for each WAL file.
 	if (availableBytes < Math.min(64 * MiB, totalBytes / 20)) {
 		return {
 			message: spaceInWords(disk, machine),
 			because: t('the file system {0} is full', mountPoint),
-			steps: [...moveSnapshots(disk, machine), byHand(machine, advice, ['du', '-xh', '--max-depth=2', mountPoint])],
+			steps: [...moveSnapshots(disk, machine), byHand(machine, advice, ['du', '-xh', '--max-depth=2', widest])],
 		};
 	}
 	if (inodes && inodes.available < Math.min(100, inodes.total / 10)) {
 		return {
 			message: t('{0} on {1} has {2} of {3} inodes free.', mountPoint, machine.name, inodes.available, inodes.total),
 			because: t('the file system {0} has no free inodes', mountPoint),
-			steps: [byHand(machine, advice, ['du', '-x', '--inodes', '--max-depth=2', mountPoint])],
+			steps: [byHand(machine, advice, ['du', '-x', '--inodes', '--max-depth=2', widest])],
 		};
 	}
 	return undefined;

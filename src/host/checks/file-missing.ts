@@ -38,6 +38,7 @@ export default hostCheck({
 				evidence: others.length > 0 ? [t('Also: {0}.', others.join(', '))] : [],
 				place: placeOfFlag(one, state, named.namedBy) ?? placeIn(one, state, `path: ${path}`, path),
 				breaks: alike.map(each => each.one),
+				files: [path, ...others],
 				// An empty key matches no certificate.
 				...(named.found === 'empty-file' &&
 					named.namedBy.includes('key') && { explains: ['host/certificate-unusable'] }),

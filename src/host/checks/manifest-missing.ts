@@ -1,7 +1,10 @@
 import { t } from '../../base/localize.ts';
+import type { Step } from '../../model/action.ts';
+import type { HostComponent } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
-import { componentIn, filesOf, isRead, placeIn, podsOf } from '../analysis/machine.ts';
+import { componentIn, filesOf, isRead, placeIn, podsOf, type Machine } from '../analysis/machine.ts';
 import { byHand, starting } from '../analysis/steps.ts';
+import { stepsOfMachineChanges } from '../changes/machine-steps.ts';
 import { isInside } from '../paths.ts';
 
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -51,8 +54,17 @@ export default hostCheck({
 				message: t('{0} on {1} has no manifest of {2}, which is set up on this node.', where, name, names),
 				because: t('the manifest of {0} is missing in {1}', names, where),
 				breaks: missing,
-				steps: [starting(byHand(machine, text, find))],
+				steps: moveBack(missing, where, machine) ?? [starting(byHand(machine, text, find))],
 			};
 		}
 	},
 });
+
+/** Undefined unless all of them are beside the folder. */
+function moveBack(missing: readonly HostComponent[], into: string, machine: Machine): Step[] | undefined {
+	const components = missing.map(({ component }) => component);
+	const parked = machine.state.parkedManifests ?? [];
+	const paths = components.flatMap(component => parked.find(path => path.endsWith(`/${component}.yaml`)) ?? []);
+	const change = { kind: 'move-manifests', host: machine.name, components, paths, into, isReturn: true } as const;
+	return paths.length === missing.length ? stepsOfMachineChanges([change], machine) : undefined;
+}

@@ -9,11 +9,11 @@ import { lookMs, type HostShell } from './shell.ts';
 const maxRounds = 12;
 
 /** Questions that can wait for another program. They are asked together and last, so their limits do not add up. */
-const slow = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|firewall|api|members) /;
+const slow = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|firewall|api|members|access) /;
 
 /** No plan depends on these answers. */
 const onlyForDiagnosis =
-	/^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|firewall|journal|podlog|pod|descriptors) /;
+	/^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel|firewall|access|journal|podlog|pod|descriptors) /;
 
 /** A name with a line break cannot be answered in a line. */
 const unanswerable = /[\0\n\r\u2028\u2029]/;

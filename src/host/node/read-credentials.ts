@@ -72,21 +72,33 @@ export function credentialsOf(
 			signedBy: pathsWith(({ publicKey }) => links.some(link => link.verify(publicKey))),
 			pair: (['matches', 'differs', 'missing'] as const).find(each => each === pair) ?? 'unknown',
 			fingerprint: first?.fingerprint256,
+			der: first?.ca && rest.length === 0 ? first.raw.toString('base64') : undefined,
 			modifiedAt: modifiedAt(facts, path),
 		});
 	});
 	const kubeconfigs = found.map(({ path, server, authority, client }): HostKubeconfig => {
 		const trusted = chainOf((authority ? facts.get('certificate', authority) : facts.get('authority', path)) ?? '');
+		const trusts = pathsWith(({ publicKey }) => trusted.some(each => each.publicKey.equals(publicKey)));
+		const [only, ...more] = trusts.length === 0 ? trusted : [];
 		return defined({
 			path,
 			server,
 			clientCertificate: facts.get('embedded', path) === undefined ? client : path,
-			trusts: pathsWith(({ publicKey }) => trusted.some(each => each.publicKey.equals(publicKey))),
+			trusts,
+			otherAuthority: only?.ca && more.length === 0 ? describeAuthority(only, all) : undefined,
 			health: server === undefined ? undefined : healthAt(facts, `${server.replace(/\/$/, '')}/readyz?verbose`),
 			modifiedAt: modifiedAt(facts, path),
 		});
 	});
 	return { certificates, kubeconfigs };
+}
+
+function describeAuthority(
+	authority: X509Certificate,
+	all: readonly { readonly path: string; readonly chain: readonly X509Certificate[] }[],
+): HostKubeconfig['otherAuthority'] {
+	const signed = all.filter(({ chain: [first] }) => first?.verify(authority.publicKey)).map(({ path }) => path);
+	return { der: authority.raw.toString('base64'), signed };
 }
 
 /** Empty if the text has no valid certificate. */

@@ -7,6 +7,8 @@ import { maskState } from '../mask/mask-state.ts';
 import { linesOf } from '../state/answers.ts';
 import { machineOf } from '../state/machine.ts';
 import { readNode } from '../state/node.ts';
+import { readAccess } from '../state/access.ts';
+import { readParkedManifests } from '../state/parked-manifests.ts';
 import { readStamps } from '../state/stamps.ts';
 import { addStoredMembers } from '../state/stored-members.ts';
 import { unreadOf } from '../state/unread.ts';
@@ -34,7 +36,12 @@ function stateOf(facts: HostFacts, unit: string | undefined): Omit<HostState, 'n
 	const isRoot = facts.get('user')?.trim() === '0';
 	const machine = machineOf(facts);
 	const setup = readNode(facts, hostname, unit);
-	const node = { ...setup, ...readStamps(facts, setup, salt), ...(isRoot && addStoredMembers(facts, setup)) };
+	const node = {
+		...setup,
+		...readStamps(facts, setup, salt),
+		...readParkedManifests(facts, setup),
+		...(isRoot && { ...addStoredMembers(facts, setup), ...readAccess(facts, setup) }),
+	};
 	const credentials = credentialsOf(facts, node.components);
 	const urls = [
 		...credentials.kubeconfigs.map(({ server }) => server ?? ''),

@@ -5,7 +5,6 @@ import { digestOwnLog, type LogExplanation, type LogReason } from '../../logs/ex
 import { nameFault } from '../../logs/fault-names.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
 import { explainUnreachablePeers } from '../../logs/peers/unreachable-peers.ts';
-import type { Step } from '../../model/action.ts';
 import type { FileError, FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { conditionOf, findHistory, needsOf, catchUpMs, withDependents } from '../analysis/condition.ts';
@@ -13,8 +12,10 @@ import { explainLastRun, explainRun, finalError, presentLines, waitsOnlyForEtcd 
 import { locateOn } from '../analysis/locate.ts';
 import { agentOf, isRead, layerOf, placeIn, placeOfData, type Machine } from '../analysis/machine.ts';
 import { findEndedRun } from '../analysis/runs.ts';
-import { enabling, findFormerData, readLog, run, starting, unitOf } from '../analysis/steps.ts';
+import { findFormerData, readLog } from '../analysis/steps.ts';
+import { startOf, stepsOfMachineChanges } from '../changes/machine-steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
+import { explainDenied } from './explain-access.ts';
 import { explainEmptyServer } from './explain-empty-server.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
 import { explainLaunch, explainMissingSettings, explainRefusedUnit } from './explain-launch.ts';
@@ -40,6 +41,7 @@ export function explainComponent(
 		suspended(one, machine) ??
 		explainRefusedUnit(one, machine) ??
 		explainMissingSettings(one, machine) ??
+		explainDenied(one, machine, log) ??
 		explainProbe(one, machine, isStarting) ??
 		(isPassing ? undefined : notRestarted(one, machine, lint, log.reasons[0])) ??
 		explainStart(one, machine, log, lint?.errors ?? []) ??
@@ -143,7 +145,7 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 			key: component,
 			because: hasDependents ? t('{0} is not running', component) : t('its unit is stopped'),
 			evidence: [t('The unit {0} is inactive ({1}).', unit.name, unit.enabled ?? t('stopped'))],
-			steps: startService(one, machine),
+			steps: stepsOfMachineChanges([startOf(one, machine)], machine),
 		};
 	}
 	if (symptom) {
@@ -201,14 +203,4 @@ function describeSilentFailure(
 				: readLog(reader, machine, t('Read the end of the log of {0}.', reader.component)),
 		],
 	};
-}
-
-function startService(one: HostComponent, machine: Machine): Step[] {
-	const unit = unitOf(one);
-	const commands = [
-		...enabling(one),
-		['systemctl', 'start', ...(['etcd', 'k3s', 'rke2'].includes(one.component) ? ['--no-block'] : []), unit],
-	];
-	const text = t('Start {0}, unless it was stopped for maintenance or a recovery.', unit);
-	return [starting(run(machine, text, ...commands))];
 }

@@ -153,5 +153,6 @@ function explainFault({ check, fault, finding }: FoundFault, machine: Machine): 
 		effect,
 		findings: [finding],
 		explains: fault.explains,
+		files: fault.files,
 	};
 }

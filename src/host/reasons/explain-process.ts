@@ -1,25 +1,27 @@
 import { t } from '../../base/localize.ts';
 import { formatRoughly } from '../../base/rough-duration.ts';
 import type { LogReason } from '../../logs/explain.ts';
-import type { Step } from '../../model/action.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { expiredOn, usersOf } from '../analysis/certificates.ts';
 import { findOutdatedFiles, type ChangedFile } from '../analysis/changes.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand, endOldProcess, run, startAgain, starting } from '../analysis/steps.ts';
+import { byHand, endOldProcess, startAgain } from '../analysis/steps.ts';
+import { startOf, stepsOfMachineChanges } from '../changes/machine-steps.ts';
 import { findErrorsOf } from './explain-file.ts';
 import { oldFilesInUse, processSuspended, wrongAddress, type Reason } from './explanation.ts';
 import { locateOn } from '../analysis/locate.ts';
 
 export function suspended({ component, process }: HostComponent, machine: Machine): Reason | undefined {
-	return process?.isStopped
-		? {
-				...processSuspended(),
-				because: t('{0} is suspended by a signal', component),
-				steps: [starting(run(machine, t('Let it continue.'), ['kill', '-CONT', String(process.pid)]))],
-			}
-		: undefined;
+	if (!process?.isStopped) {
+		return undefined;
+	}
+	const site = { host: machine.name, components: [component] };
+	return {
+		...processSuspended(),
+		because: t('{0} is suspended by a signal', component),
+		steps: stepsOfMachineChanges([{ kind: 'run-service', ...site, action: 'resume', pid: process.pid }], machine),
+	};
 }
 
 /** The time in which a component opens all its ports. Quorum default. */
@@ -96,16 +98,12 @@ export function notRestarted(
 		formatRoughly(state.now - process.startedAt),
 		formatRoughly(Math.max(0, state.now - file.modifiedAt)),
 	];
-	const restart: Step[] =
-		one.supervisor === 'service'
-			? startAgain(one, machine)
-			: [starting(run(machine, t('End {0}. The kubelet starts it again.', component), ['kill', String(process.pid)]))];
 	return {
 		...oldFilesInUse(),
 		key: file.isCredential || file.path,
 		layer: 'setup',
 		because: t('{0} started before {1} was changed, and has not been restarted', component, file.path),
 		evidence: [t('{0} on {1} started {2} ago, and {3} changed {4} ago.', component, name, started, file.path, changed)],
-		steps: restart,
+		steps: stepsOfMachineChanges([startOf(one, machine)], machine),
 	};
 }

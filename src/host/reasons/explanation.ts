@@ -77,6 +77,10 @@ export interface HostExplanation extends Variant {
 	readonly explains?: readonly CheckId[] | undefined;
 	/** The host shows only that something elsewhere fails, or nothing: a cause in the cluster is preferred. */
 	readonly isSymptom?: boolean | undefined;
+	/** See `Fault`. */
+	readonly files?: readonly string[] | undefined;
+	/** The state of files confirms what the log says. */
+	readonly isConfirmed?: boolean | undefined;
 	/** It quotes an error that no rule knows. */
 	readonly isQuote?: boolean | undefined;
 	/** Nothing shows that the component fails at its main work. */

@@ -1,5 +1,6 @@
 import { mountsScript } from '../data-directory.ts';
 import { putFunction } from '../host-facts.ts';
+import { accessCase } from './access.ts';
 import { planCases } from './plan-cases.ts';
 import { globCase } from './containerd.ts';
 import { sqliteCase } from './sqlite.ts';
@@ -75,6 +76,7 @@ ${stampCases}
 ${sqliteCase}
 ${globCase}
 ${membersCase}
+${accessCase}
 ${isExact ? planCases : ''}
 survey)
 	uname -n | put hostname

@@ -20,7 +20,10 @@ const kernelFiles = [
  */
 export const stampCases = String.raw`
 stamps) IFS='|'; stat -L -c '%Z %a %n' -- $p | head -n 300 | put "$q" ;;
-kernel) grep -H . ${kernelFiles.join(' ')} | put "$q" ;;
+kernel)
+	grep -H . ${kernelFiles.join(' ')} | put "$q"
+	grep -HE '^[[:space:]]*-?net[./]ipv4[./]ip_forward[[:space:]]*=' /usr/lib/sysctl.d/*.conf /run/sysctl.d/*.conf /etc/sysctl.d/*.conf /etc/sysctl.conf |
+		head -n 50 | while IFS=: read -r f line; do echo "$(basename "$f") $(readlink -f "$f") $(echo "$line" | sed 's/.*=//' | tr -cd 0-9)"; done | put "sysctl $p" ;;
 firewall)
 	iptables-save -c | awk '/^\*/ { on = $1 == "*filter" } !on || $3 !~ /^(INPUT|OUTPUT)$/ || over[$3] { next }
 		/ -j (DROP|REJECT)/ { if ($1 != "[0:0]") print; next } !/ -j KUBE-/ || / -j KUBE-ROUTER/ { over[$3] = 1 }' | head -n 50 | put "$q" ;;
@@ -87,7 +90,7 @@ export function readStamps(
 	facts: HostFacts,
 	{ components, files, manifestFolder }: Pick<HostState, 'components' | 'files' | 'manifestFolder'>,
 	salt: string,
-): Pick<HostState, 'stamps' | 'kernel' | 'blockingRules'> {
+): Pick<HostState, 'stamps' | 'kernel' | 'blockingRules' | 'forwardingFiles'> {
 	const named = components.flatMap(({ paths }: HostComponent) => paths).filter(({ found }) => found.endsWith('file'));
 	const pick = (test: (flag: string) => boolean): string[] =>
 		named.flatMap(({ namedBy, path }) => (path !== undefined && test(namedBy) ? [path] : []));
@@ -116,6 +119,7 @@ export function readStamps(
 		const [, path, value] = /^(\/[\w/-]+):([\w.+~\t -]{1,80})$/.exec(line) ?? [];
 		return path === undefined || value === undefined ? [] : [[path, value.replaceAll('\t', ' ')] as const];
 	});
+	const isForwardingOff = kernel.some(([path, value]) => path.endsWith('/ip_forward') && value === '0');
 	const isServer = components.some(({ component }) => component === 'kube-apiserver');
 	const blockingRules = linesOf(isServer ? facts.ask('firewall', 'host') : undefined).flatMap(
 		line => plainRule.exec(line)?.[0] ?? [],
@@ -124,5 +128,14 @@ export function readStamps(
 		...(blockingRules.length > 0 && { blockingRules }),
 		...(stamps.length > 0 && { stamps }),
 		...(kernel.length > 0 && { kernel: Object.fromEntries(kernel) }),
+		...(isForwardingOff && { forwardingFiles: parseForwardingFiles(facts.get('sysctl', 'host')) }),
 	};
+}
+
+/** From lines `NAME PATH VALUE`. The files apply in the order of their names, whatever their folder is. */
+function parseForwardingFiles(text: string | undefined): NonNullable<HostState['forwardingFiles']> {
+	return linesOf(text)
+		.map(line => line.split(' '))
+		.toSorted(([a = ''], [b = '']) => Number(a > b) - Number(a < b))
+		.flatMap(([, path, value, ...rest]) => (path && value && rest.length === 0 ? [{ path, value }] : []));
 }

@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { byHand } from '../../host/analysis/steps.ts';
+import { findWidestMount } from '../../host/analysis/widest-mount.ts';
 import type { Step } from '../../model/action.ts';
 import type { FileSystem, HostReply } from '../../model/host.ts';
 
@@ -20,7 +21,7 @@ export function findFullDisks(hosts: readonly HostReply[], nodes: readonly strin
 		.flatMap(machine => {
 			const watched = machine.state.disks.filter(({ folders }) => folders.some(each => isWatched(each, machine)));
 			const [disk] = watched.toSorted((a, b) => Math.min(...listFreeShares(a)) - Math.min(...listFreeShares(b)));
-			return disk ? [{ machine, disk }] : [];
+			return disk ? [{ machine, disk: { ...disk, mountPoint: findWidestMount(disk, machine.state) } }] : [];
 		});
 	if (found.length < nodes.length) {
 		return undefined;
@@ -29,9 +30,10 @@ export function findFullDisks(hosts: readonly HostReply[], nodes: readonly strin
 	return {
 		hosts: found.map(({ machine }) => machine.name),
 		because: t('the kubelet reports DiskPressure: {0}', namesOf(clauses)),
-		evidence: found.map(({ machine, disk }) =>
-			t('{0} on {1} contains {2}.', disk.mountPoint, machine.name, namesOf(disk.folders)),
-		),
+		evidence: found.flatMap(({ machine, disk }) => {
+			const folders = disk.folders.filter(folder => folder !== disk.mountPoint);
+			return folders.length > 0 ? [t('{0} on {1} contains {2}.', disk.mountPoint, machine.name, namesOf(folders))] : [];
+		}),
 		steps: found.map(({ machine, disk }) => {
 			const text = t(
 				'Free space on {0}, for example old logs and unused images, or enlarge it. Do not delete files in the data directory of etcd. If it has enough space, check evictionHard of the kubelet. The node accepts pods again 5 minutes later.',

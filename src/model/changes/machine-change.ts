@@ -81,6 +81,19 @@ const credentialChange = v.object({
 	settings: kubeadmSettings,
 });
 
+export type AuthorityChange = Infer<typeof authorityChange>;
+const authorityChange = v.object({
+	kind: v.literal('restore-authority'),
+	...site,
+	path: text,
+	/** The certificate of the CA in Base64, and the file from which it is. */
+	der: text,
+	source: text,
+	/** Certificates on the host that it must have signed. */
+	signed: texts,
+	backup: text,
+});
+
 /** A change to a host that is not an edit of a file. */
 export type MachineChange = Infer<typeof machineChangeShape>;
 export const machineChangeShape = v.variant('kind', [
@@ -89,6 +102,7 @@ export const machineChangeShape = v.variant('kind', [
 	serviceChange,
 	kernelChange,
 	credentialChange,
+	authorityChange,
 ]);
 
 /** What a plan does on the host for a change. The commands are those that the step prints. */

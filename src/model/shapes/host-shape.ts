@@ -94,6 +94,8 @@ const hostCertificate = v.object({
 	pair: v.picklist(['matches', 'differs', 'missing', 'unknown']),
 	/** SHA-256, to compare hosts. */
 	fingerprint: v.exactOptional(text),
+	/** Of a file with one CA: that certificate in Base64. */
+	der: v.exactOptional(text),
 	modifiedAt: v.exactOptional(moment),
 });
 
@@ -106,6 +108,8 @@ const kubeconfig = v.object({
 	clientCertificate: v.exactOptional(text),
 	/** Paths of the CA files on this host that it trusts. */
 	trusts: texts,
+	/** An embedded CA that no file of the host has: its certificate in Base64, and the paths of those that it signed. */
+	otherAuthority: v.exactOptional(v.object({ der: text, signed: texts })),
 	/** What its server replies to a client on this host without credentials. */
 	health: v.exactOptional(health),
 	modifiedAt: v.exactOptional(moment),
@@ -126,6 +130,20 @@ const etcdFolder = v.object({
 	/** Missing if there is none. */
 	nodeSnapshots: v.exactOptional(v.array(nodeSnapshotShape)),
 });
+
+export type DeniedPath = Infer<typeof deniedPath>;
+const deniedPath = v.object({
+	path: text,
+	/** As `ls -l` prints it. */
+	mode: text,
+	owner: text,
+	group: text,
+	hasAcl: v.exactOptional(flag),
+});
+
+/** The files and folders that the user of a service needs, and may not use by their owner and mode. */
+export type ServiceAccess = Infer<typeof serviceAccess>;
+const serviceAccess = v.object({ component: text, user: text, group: text, denied: v.array(deniedPath) });
 
 export type Listener = Infer<typeof listener>;
 const listener = v.object({
@@ -196,6 +214,11 @@ const state = v.object({
 	stamps: v.exactOptional(v.array(stamp)),
 	/** Some kernel settings, by their path. */
 	kernel: v.exactOptional(textsByName),
+	/** Only while IP forwarding is off: the files that set it at a boot, the one that wins last. */
+	forwardingFiles: v.exactOptional(v.array(v.object({ path: text, value: text }))),
+	access: v.exactOptional(v.array(serviceAccess)),
+	/** Missing manifests of this node that were moved to the folder above that of the kubelet. */
+	parkedManifests: v.exactOptional(texts),
 	/** On a control plane node: the rules of iptables that have stopped packets to a TCP port, if no rule before them can accept any. */
 	blockingRules: v.exactOptional(texts),
 	certificates: v.array(hostCertificate),

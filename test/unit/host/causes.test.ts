@@ -243,7 +243,7 @@ describe('A model of a node', () => {
 					others.forEach(each => isAlone && !each.isAuthority && (each.signedBy = []));
 				});
 				assert.match(summary, /because the key of apiserver.crt does not match/);
-				assert.equal(action.includes('kubeadm certs renew'), !isAlone, action);
+				assert.equal(action.includes('kubeadm init phase certs apiserver'), !isAlone, action);
 			});
 		}
 	});
