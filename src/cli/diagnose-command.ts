@@ -5,6 +5,7 @@ import type { Host, Run } from '../app/diagnosis.ts';
 import { render } from '../app/render.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { diagnose, type SourceRun } from '../app/sources/diagnose.ts';
+import type { DiagnosisSource } from '../app/sources/source.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
@@ -14,6 +15,7 @@ import { chooseSource, type ChosenSource } from './choose-source.ts';
 import { exitOfDiagnosis } from './exit-code.ts';
 import { withFlags, type Flags } from './flags.ts';
 import { userOfTerminal } from './kubernetes-flags.ts';
+import { fixCommandFor } from './operations/fix-hint.ts';
 import { notify, print } from './print.ts';
 import { version } from './product.ts';
 import { readOptions, readSource } from './sources.ts';
@@ -46,7 +48,7 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 	const run = await uninterrupted(host, () => runOnce(source, host));
 	// Only on one screen can the report refer to the steps above it.
 	const isOneScreen = process.stdout.isTTY && process.stderr.isTTY && flags.output === undefined;
-	const look = { details: flags.details ?? false, shownEarly: isOneScreen ? early : undefined };
+	const look = { details: flags.details ?? false, shownEarly: isOneScreen ? early : undefined, fixCommand: fixCommandFor(source) };
 	await print(render(run, flags.format, version, look), flags.output);
 	await keep(run, flags);
 	const { code, reason } = exitOfDiagnosis(run, source.isLive, flags.failOn);
@@ -57,13 +59,13 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 }
 
 /** One diagnosis, its findings placed in the configuration files of the cluster. */
-export async function runOnce(chosen: ChosenSource, host: Host): Promise<SourceRun> {
+export async function runOnce(chosen: ChosenSource, host: Host, source?: DiagnosisSource): Promise<SourceRun> {
 	const files = await openFiles(chosen, host.signal);
 	const place = async <R extends Run>(run: R): Promise<R> => (files ? { ...run, report: await files.place(run) } : run);
 	const { showEarly: show } = host;
 	const showEarly = show && (async (run: Run) => show(await place(run)));
 	const options = { ...readOptions(chosen), files };
-	return place(await diagnose(await readSource(chosen), options, { ...host, ...userOfTerminal, showEarly }));
+	return place(await diagnose(source ?? (await readSource(chosen)), options, { ...host, ...userOfTerminal, showEarly }));
 }
 
 async function keep(run: ReadRun, { record: path, anonymize = false }: Flags): Promise<void> {

@@ -20,7 +20,15 @@ export interface Secrets {
 	readonly token?: string;
 }
 
-export async function accessOf(connection: Connection, secrets: Secrets): Promise<Access> {
+/** A way through nodes with their own certificates. It replaces the files of the connection. */
+export interface NodeSecrets extends Secrets {
+	readonly access: Access;
+}
+
+export async function accessOf(connection: Connection, secrets: Secrets | NodeSecrets): Promise<Access> {
+	if ('access' in secrets) {
+		return secrets.access;
+	}
 	const { through } = connection;
 	const dial = through && (await (await import('./members-of-pods.ts')).dialThroughPods(through));
 	const [ca, cert, key] = await Promise.all(

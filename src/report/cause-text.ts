@@ -17,6 +17,8 @@ export interface CauseOptions {
 	readonly isTight?: boolean;
 	/** The early report, if it is still on the same terminal. Its steps are not printed again. */
 	readonly shownEarly?: Report | undefined;
+	/** The command that fixes a cause, if there is one. */
+	readonly fixCommand?: ((cause: ExplainedCause) => string | undefined) | undefined;
 }
 
 /** What is shown without `details`: causes, and sentences of each. Each is shown whole. */
@@ -81,8 +83,9 @@ function causeLines(
 	each: ExplainedCause,
 	sentences: readonly string[],
 	reference: string | undefined,
-	{ details, isTight }: CauseOptions,
+	{ details, isTight, fixCommand }: CauseOptions,
 ): string[] {
+	const command = fixCommand?.(each);
 	const { steps, location, findings } = each;
 	const indent = '   ';
 	const more = details ? 0 : sentences.length - maxSentences;
@@ -96,6 +99,7 @@ function causeLines(
 		),
 		...(location ? [indent + formatLocation(location)] : []),
 		...(reference === undefined ? stepLines(steps, indent, details ?? false) : [`${indent}→ ${reference}`]),
+		...(command === undefined ? [] : [indent + t('To let Quorum fix it, run: {0}', command)]),
 		...(isTight ? [] : explainedLines(findings, indent, details ?? false)),
 	];
 }

@@ -46,20 +46,7 @@ export async function openEtcd(
 	run: Pick<EtcdQuestions, 'budget' | 'runSignal' | 'startedAt' | 'sampleBy' | 'onChange'>,
 ): Promise<NodeProbes> {
 	const { budget } = run;
-	const all = nodes.flatMap(node => {
-		const etcd = etcdOfHost(node.state);
-		return etcd ? [{ ...node, etcd }] : [];
-	});
-	const [best] = all.toSorted((a, b) => rankOf(b) - rankOf(a));
-	if (best === undefined) {
-		throw new ExpectedError(t('No file that could be read on these hosts names an etcd.'));
-	}
-	const from = (host: string): Client =>
-		all.find(({ etcd, state }) => etcd.isUsable && !/^127\.|^::1$/.test(host) && state.addresses.includes(host)) ??
-		best;
-	const { access, cert } = await loadAccess(best, from, budget.timeoutMs);
-	// Fails now if a file is unusable.
-	secureContextOf(access);
+	const { all, best, from, access, cert } = await accessOfNodes(nodes, budget.timeoutMs);
 	const open = clientsOf(access, budget);
 	const endpoints = await findEndpoints(best, all, urlsOfPods, open.clientOf, budget);
 	const clients = endpoints.map(({ url }) => open.clientOf(url));
@@ -116,6 +103,34 @@ export async function openEtcd(
 		};
 	};
 	return { probes: make(questions), listMembers, close };
+}
+
+interface NodeAccess {
+	readonly all: readonly Client[];
+	readonly best: Client;
+	/** The node from which a host is asked. */
+	from(host: string): Client;
+	readonly access: Access;
+	readonly cert?: Buffer | undefined;
+}
+
+/** Throws `ExpectedError` if no node has a way to etcd. */
+export async function accessOfNodes(nodes: readonly OpenNode[], timeoutMs: number): Promise<NodeAccess> {
+	const all = nodes.flatMap(node => {
+		const etcd = etcdOfHost(node.state);
+		return etcd ? [{ ...node, etcd }] : [];
+	});
+	const [best] = all.toSorted((a, b) => rankOf(b) - rankOf(a));
+	if (best === undefined) {
+		throw new ExpectedError(t('No file that could be read on these hosts names an etcd.'));
+	}
+	const from = (host: string): Client =>
+		all.find(({ etcd, state }) => etcd.isUsable && !/^127\.|^::1$/.test(host) && state.addresses.includes(host)) ??
+		best;
+	const { access, cert } = await loadAccess(best, from, timeoutMs);
+	// Fails now if a file is unusable.
+	secureContextOf(access);
+	return { all, best, from, access, cert };
 }
 
 /** These ports listen on the loopback address, so each is asked from the host of its member. */

@@ -2,6 +2,7 @@ import type { MakeCommand } from '../program.ts';
 import { authCommand, leaseCommand } from './access-commands.ts';
 import { alarmCommand } from './alarm-command.ts';
 import { certsCommand } from './certs-command.ts';
+import { fixCommand } from './fix-command.ts';
 import { grantCommand } from './grant-command.ts';
 import { guideCommand } from './guide-command.ts';
 import { keysCommand } from './keys-command.ts';
@@ -13,6 +14,7 @@ import { snapshotCommand } from './snapshot-command.ts';
 
 /** Commands that can change a cluster, and related lists. */
 export const operationCommands: readonly MakeCommand[] = [
+	fixCommand,
 	snapshotCommand,
 	defragCommand,
 	compactCommand,

@@ -141,6 +141,27 @@ function runnerOf({ connection, secrets }: Entered, { unlock }: OperationFlags) 
 
 type ResumeFlags = OperationFlags & { readonly hosts?: string };
 
+/** Runs one plan of `quorum fix`, which goes on after it. `isResumable`: `quorum plan resume` has the access that it needs. */
+export async function executeFix(
+	plan: Plan,
+	runner: PlanRunner,
+	flags: ResumeFlags,
+	isResumable: boolean,
+): Promise<PlanEnd> {
+	const { executePlan } = await import('../../operations/run/execute-plan.ts');
+	const host = terminalPlanHost(flags);
+	try {
+		const end = await executePlan(plan, { ...runner, ...runnerOf(runner, flags) }, host);
+		if (end.outcome !== 'refused') {
+			const needsNewPlan = !isResumable && (end.outcome === 'failed' || end.outcome === 'cancelled');
+			await reportEnd(needsNewPlan ? { ...end, isOutdated: true } : end, plan, flags, host);
+		}
+		return end;
+	} finally {
+		host.done();
+	}
+}
+
 async function withTerminalHost(
 	flags: ResumeFlags,
 	plan: Plan,

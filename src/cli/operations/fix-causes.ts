@@ -1,0 +1,143 @@
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { sleep } from '../../base/node/wait.ts';
+import { explain } from '../../engine/explain.ts';
+import { listFixes, maxUnattended, whyOwnApproval, type OfferedFix } from '../../operations/changes/choose-fix.ts';
+import { clusterOfRun } from '../../operations/changes/cluster-of-run.ts';
+import { isSettling } from '../../operations/changes/settling.ts';
+import { clusterLabel, isCluster, type PlanCluster } from '../../operations/plan.ts';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { runbook } from '../../operations/runbook.ts';
+import { whyUnreached } from '../exit-code.ts';
+import { notify, print, printLines } from '../print.ts';
+import type { SourceRun } from '../sources.ts';
+import { terminalHost, uninterrupted } from '../terminal.ts';
+import { planFix, type FixPlan } from './fix-plan.ts';
+import type { FixFlags, FixSource } from './fix-source.ts';
+import { printChanged, printLeft, type Attempt } from './fix-summary.ts';
+import { executeFix } from './operate.ts';
+import { demandCluster } from './terminal-host.ts';
+
+/** How long what a change has restarted may take to disappear from the diagnosis. Quorum default. */
+const afterChangeMs = 60_000;
+const pauseMs = 2000;
+
+/** Diagnoses, fixes the first cause that has a fix, and repeats. Returns the exit code. */
+export async function fixCauses(source: FixSource, flags: FixFlags): Promise<number> {
+	let run = await source.diagnose();
+	const unreached = whyUnreached(run);
+	if (unreached !== undefined) {
+		await printLeft(run, []);
+		throw new ExpectedError(unreached);
+	}
+	const cluster = clusterOfRun(run, source.targetOf(run));
+	await confirmCluster(cluster, flags);
+	const attempts: Attempt[] = [];
+	try {
+		for (let next = findNext(run, attempts); next; next = findNext(run, attempts)) {
+			const attempt = await attemptFix(next, run, attempts, source, flags);
+			attempts.push(attempt);
+			if (attempt.end && attempt.end.outcome !== 'refused') {
+				run = await diagnoseAfter(attempts, run, source);
+				demandSameCluster(cluster, clusterOfRun(run, source.targetOf(run)));
+			}
+			if (attempt.end && !mayGoOn(attempt.end)) {
+				break;
+			}
+		}
+	} catch (error) {
+		if (attempts.some(({ end }) => end)) {
+			await printChanged(attempts, flags);
+		}
+		throw error;
+	}
+	await printChanged(attempts, flags);
+	return printLeft(run, attempts);
+}
+
+async function confirmCluster(cluster: PlanCluster, { yes, dryRun, cluster: named }: FixFlags): Promise<void> {
+	demandCluster({ cluster }, named);
+	if (yes && !dryRun && named === undefined) {
+		throw new ExpectedError(t('--yes requires --cluster {0} to confirm the cluster.', clusterLabel(cluster)));
+	}
+	await printLines([t('Cluster: {0}', clusterLabel(cluster))]);
+}
+
+/** The confirmation is for the cluster of the first diagnosis. One that shows no ID does not contradict it. */
+function demandSameCluster(first: PlanCluster, now: PlanCluster): void {
+	const ids = [now.id, ...(now.otherIds ?? [])];
+	if (now.id !== '' && !ids.some(id => isCluster(first, id))) {
+		throw new ExpectedError(t('Another cluster responds now: {0} instead of {1}.', now.id, first.id));
+	}
+}
+
+function findNext({ report }: SourceRun, attempts: readonly Attempt[]): OfferedFix | undefined {
+	const tried = new Set(attempts.flatMap(({ keys }) => keys));
+	return listFixes(explain(report).causes).find(({ keys }) => !keys.some(key => tried.has(key)));
+}
+
+async function attemptFix(
+	offered: OfferedFix,
+	run: SourceRun,
+	earlier: readonly Attempt[],
+	source: FixSource,
+	flags: FixFlags,
+): Promise<Attempt> {
+	if (flags.yes && earlier.filter(({ end }) => end).length >= maxUnattended) {
+		return { ...offered, reason: t('--yes covers at most {0} fixes. Run `quorum fix` again.', maxUnattended) };
+	}
+	const terminal = terminalHost();
+	const planned = await uninterrupted(terminal, () =>
+		planFix(offered, run, source, flags, terminal.signal).catch((error: unknown) =>
+			error instanceof ExpectedError ? error : Promise.reject(error),
+		),
+	);
+	if (planned instanceof ExpectedError) {
+		return { ...offered, reason: planned.message };
+	}
+	try {
+		return await runFix(offered, planned, flags);
+	} finally {
+		planned.close?.();
+	}
+}
+
+async function runFix(offered: OfferedFix, { plan, runner, close }: FixPlan, flags: FixFlags): Promise<Attempt> {
+	const why = whyOwnApproval(offered, plan);
+	const ownApproval = why && t('It needs your own approval: run `quorum fix` without --yes. {0}', why);
+	if (flags.dryRun) {
+		await print(`\n${runbook(plan)}`);
+		return { ...offered, reason: ownApproval ?? t('This is a dry run.') };
+	}
+	if (flags.yes && ownApproval) {
+		return { ...offered, reason: ownApproval };
+	}
+	await printLines(['', t('Cause: {0}.', offered.cause.because), '']);
+	// A plan can know the confirmed cluster by another ID.
+	const consent = flags.cluster === undefined ? flags : { ...flags, cluster: plan.cluster.id };
+	return { ...offered, plan, end: await executeFix(plan, runner, consent, close === undefined) };
+}
+
+/** After any other end, the state is not the one that the user has approved, or the user wants to stop. */
+function mayGoOn(end: PlanEnd): boolean {
+	if (end.outcome === 'put-back') {
+		return !end.isCancelled && end.failures.length === 0 && !end.stopped.isKeep;
+	}
+	return end.outcome === 'completed' || end.outcome === 'refused';
+}
+
+/** Waits for the cluster to settle, unless there is more to fix. */
+async function diagnoseAfter(attempts: readonly Attempt[], before: SourceRun, source: FixSource): Promise<SourceRun> {
+	const last = attempts.at(-1);
+	const until = Date.now() + afterChangeMs;
+	for (;;) {
+		notify(t('Diagnosing again.'));
+		const run = await source.diagnose();
+		const mayWait = last?.end?.outcome === 'completed' && Date.now() < until && !findNext(run, attempts);
+		if (!mayWait || !isSettling(before, last.cause, run)) {
+			return run;
+		}
+		const terminal = terminalHost();
+		await uninterrupted(terminal, () => sleep(pauseMs, terminal.signal));
+	}
+}

@@ -1,0 +1,27 @@
+import { localCommand } from '../../base/shell/local-command.ts';
+import { findFix, needsHosts } from '../../model/changes/find-fix.ts';
+import type { CauseOptions } from '../../report/cause-text.ts';
+import type { ChosenSource } from '../choose-source.ts';
+import { resumedOptions } from './operate.ts';
+
+/** The command that fixes a cause with the access of this diagnosis. Undefined for a source that `quorum fix` does not take. */
+export function fixCommandFor({ kind, flags }: ChosenSource): CauseOptions['fixCommand'] {
+	const { cluster: _cluster, route, ssh, hosts, sshConfig, ...connection } = flags;
+	if (!['nodes', 'kubernetes', 'endpoints'].includes(kind) || flags.workload !== undefined) {
+		return undefined;
+	}
+	const ofNodes = [
+		...(ssh ? ['--ssh', ...ssh] : hosts === undefined ? ['--local'] : ['--hosts', hosts]),
+		...(sshConfig === undefined ? [] : ['--ssh-config', sshConfig]),
+	];
+	const ofCluster = [
+		...resumedOptions(connection),
+		...(flags.discover ? ['--discover'] : []),
+		...(route === 'exec' || route === 'direct' ? ['--route', route] : []),
+	];
+	const command = localCommand(['quorum', 'fix', ...(kind === 'nodes' ? ofNodes : ofCluster), '--unlock']);
+	return ({ steps }) => {
+		const fix = findFix(steps);
+		return fix && (kind === 'nodes' || !needsHosts(fix)) ? command : undefined;
+	};
+}

@@ -1,0 +1,78 @@
+import { render } from '../../app/render.ts';
+import { t } from '../../base/localize.ts';
+import { isFailing } from '../../engine/first-line.ts';
+import { decideVerdict } from '../../engine/verdict.ts';
+import { listFixes, type OfferedFix } from '../../operations/changes/choose-fix.ts';
+import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
+import { isPlanOfChanges, type Plan } from '../../operations/plan.ts';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { exitOfDiagnosis } from '../exit-code.ts';
+import { notify, print, printLines } from '../print.ts';
+import { version } from '../product.ts';
+import type { SourceRun } from '../sources.ts';
+import type { FixFlags } from './fix-source.ts';
+import { undoCommand } from './operate.ts';
+
+/** A fix that was considered: its plan has ended, or there is a reason why it did not run. */
+export interface Attempt extends OfferedFix {
+	readonly plan?: Plan;
+	readonly end?: PlanEnd;
+	readonly reason?: string;
+}
+
+export async function printChanged(attempts: readonly Attempt[], flags: FixFlags): Promise<void> {
+	const lines = attempts.flatMap(({ plan, end, cause }) => {
+		if (!plan || !end || !hasChanged(end)) {
+			return [];
+		}
+		const title = end.outcome === 'completed' ? plan.title : t('{0}: stopped', plan.title);
+		const undo = isPlanOfChanges(plan) ? [`  ${t('To undo, run: {0}', undoCommand(plan.id, flags))}`] : [];
+		return [`- ${title}`, `  ${t('Cause: {0}.', cause.because)}`, ...undo];
+	});
+	await printLines(lines.length === 0 ? ['', t('No changes were made.')] : ['', t('Changed:'), ...lines]);
+}
+
+function hasChanged(end: PlanEnd): boolean {
+	return end.outcome === 'put-back' ? end.hasKept || end.failures.length > 0 : end.outcome !== 'refused';
+}
+
+/** Prints the last diagnosis unless all is well. Returns the exit code: 0 only if it has read the cluster and found no cause. */
+export async function printLeft(run: SourceRun, attempts: readonly Attempt[]): Promise<number> {
+	const { explained, firstLine } = decideVerdict(run.report, { source: 'live' });
+	const { causes, risks } = explained;
+	const hasErrors = isFailing(firstLine.status) || risks.some(({ severity }) => severity === 'error');
+	const { code, reason } = exitOfDiagnosis(run, true, 'error');
+	if (causes.length === 0 && !hasErrors && code !== 2 && reason === undefined) {
+		await printLines([t('No cause is left.')]);
+		return 0;
+	}
+	const fixes = listFixes(causes);
+	const lines = causes.flatMap(cause => {
+		const keys = fixes.find(each => each.cause === cause)?.keys;
+		const why = keys ? describeAttempt(attempts.find(each => each.keys.some(key => keys.includes(key)))) : undefined;
+		return [`- ${cause.title}`, ...(why ?? t('Follow the steps of this cause.')).split('\n').map(line => `  ${line}`)];
+	});
+	const heading = causes.length > 0 ? t('Left:') : t('No cause was found, but the cluster is not known to be healthy.');
+	await printLines(['', heading, ...lines, '']);
+	await print(render(run, 'text', version));
+	if (reason !== undefined) {
+		notify(reason);
+	}
+	return causes.length > 0 || hasErrors ? 1 : 2;
+}
+
+function describeAttempt({ end, reason }: Partial<Attempt> = {}): string {
+	if (!end) {
+		return reason ?? t('Its fix was not tried. Run `quorum fix` again.');
+	}
+	switch (end.outcome) {
+		case 'completed':
+			return t('Its fix ran, but the cause is still there.');
+		case 'refused':
+			return t('You did not approve its fix.');
+		case 'put-back':
+			return [end.reported, ...describeTrialStop(end)].join('\n');
+		default:
+			return t('Stopped at step "{0}": {1}', end.stopped.title, end.reported);
+	}
+}

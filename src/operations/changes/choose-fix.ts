@@ -1,0 +1,54 @@
+import { t } from '../../base/localize.ts';
+import type { ExplainedCause } from '../../engine/explain.ts';
+import { mayBeOnPurpose } from '../../host/changes/machine-work.ts';
+import { findFix, type Fix } from '../../model/changes/find-fix.ts';
+import { isIrreversible } from '../irreversible.ts';
+import type { Plan } from '../plan.ts';
+import { changeKey } from './compare-runs.ts';
+
+export interface OfferedFix {
+	readonly cause: ExplainedCause;
+	readonly fix: Fix;
+	/** One for each change or plan. A run tries each only once. */
+	readonly keys: readonly string[];
+}
+
+/** Without a person, a run stops after this many plans. */
+export const maxUnattended = 5;
+
+/** The fixes in the order of their causes. A cause that follows from another one must wait for that. */
+export function listFixes(causes: readonly ExplainedCause[]): OfferedFix[] {
+	return causes.flatMap(cause => {
+		const isEffect = causes.some(other => other !== cause && cause.after?.includes(other.cause));
+		const fix = isEffect ? undefined : findFix(cause.steps);
+		return fix ? { cause, fix, keys: keysOf(fix) } : [];
+	});
+}
+
+function keysOf(fix: Fix): string[] {
+	if (fix.kind === 'changes') {
+		return fix.changes.map(changeKey);
+	}
+	return fix.kind === 'repair' ? [`${fix.repair} ${fix.memberId ?? ''}`] : [fix.words.join(' ')];
+}
+
+/** Why an approval in advance does not cover this plan. Undefined if it does. */
+export function whyOwnApproval({ cause, fix }: OfferedFix, { steps, losses }: Plan): string | undefined {
+	const isFinal = steps.some(
+		step => isIrreversible(step) || (step.action.kind === 'etcd' && /^(member-|compact)/.test(step.action.call.name)),
+	);
+	if (losses.length > 0 || isFinal) {
+		return t('The plan discards data or cannot be undone.');
+	}
+	const followsManualStep = fix.kind === 'repair' && cause.steps[0] !== fix.step;
+	if (followsManualStep || steps.some(({ action }) => action.kind === 'manual')) {
+		return t('It has a manual step.');
+	}
+	if (fix.kind !== 'changes') {
+		return cause.certainty === 'proved' ? undefined : t('The cause is not proved.');
+	}
+	const isDeliberate = fix.changes.some(
+		change => 'host' in change && change.kind !== 'edit-file' && mayBeOnPurpose(change),
+	);
+	return isDeliberate ? t('Someone may have set up the present state on purpose.') : undefined;
+}
