@@ -7,6 +7,7 @@ import { clusterOfRun } from '../../operations/changes/cluster-of-run.ts';
 import { isSettling } from '../../operations/changes/settling.ts';
 import { clusterLabel, isCluster, type PlanCluster } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { demandUniqueId } from '../../operations/run/known-clusters.ts';
 import { runbook } from '../../operations/runbook.ts';
 import { whyUnreached } from '../exit-code.ts';
 import { notify, print, printLines } from '../print.ts';
@@ -111,6 +112,9 @@ async function runFix(offered: OfferedFix, { plan, runner, close }: FixPlan, fla
 	}
 	if (flags.yes && ownApproval) {
 		return { ...offered, reason: ownApproval };
+	}
+	if (flags.cluster === plan.cluster.id) {
+		await demandUniqueId(plan.cluster);
 	}
 	await printLines(['', t('Cause: {0}.', offered.cause.because), '']);
 	// A plan can know the confirmed cluster by another ID.

@@ -3,7 +3,6 @@ import { isOfApplications } from '../../engine/applications.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import type { Change } from '../../model/changes/change.ts';
 import { findChanges } from '../../model/changes/find-changes.ts';
-import { findingKey } from '../../model/finding.ts';
 import { subjectKey } from '../../model/subject.ts';
 import { identifyFault } from '../../report/fault-ids.ts';
 import type { Baseline, Fault, Part } from './diagnosis-shape.ts';
@@ -19,7 +18,7 @@ export interface Comparison {
 	readonly gained: readonly Part[];
 	/** They did not work before, and have only just started. */
 	readonly starting: readonly Part[];
-	/** Causes with a finding that is new, most urgent first. */
+	/** Most urgent first. */
 	readonly newCauses: readonly ExplainedCause[];
 	/** The new causes that concern only what worked. The others are faults that have become visible. */
 	readonly harmful: readonly ExplainedCause[];
@@ -30,15 +29,15 @@ export interface Comparison {
 export function readBaseline(run: Seen): Baseline {
 	const { parts } = readParts(run);
 	const { report } = run;
-	const findings = explain(report).causes.flatMap(cause => (isNoise(cause) ? [] : cause.findings));
-	const troubled = new Set(findings.map(({ subject }) => subjectKey(subject)));
+	const causes = explain(report).causes.filter(cause => !isNoise(cause));
+	const troubled = new Set(causes.flatMap(({ findings }) => findings.map(({ subject }) => subjectKey(subject))));
 	const having = (isMeant: (part: SeenPart) => boolean): Part[] =>
 		parts.filter(isMeant).map(({ state: _state, ...part }) => part);
 	return {
 		at: report.takenAt,
 		working: having(({ state }) => state === 'works'),
 		failing: having(({ state }) => state === 'fails' || state === 'starting'),
-		findings: findings.map(findingKey),
+		causes: causes.map(({ because }) => because),
 		troubled: [...troubled],
 		unchecked: report.verdicts.flatMap(({ check, verdict }) => (verdict.kind === 'unknown' ? check : [])),
 	};
@@ -55,8 +54,7 @@ export function compareRuns(before: Baseline, run: Seen, fault?: Fault): Compari
 		return part.list !== undefined && lists.includes(part.list) ? [] : [{ ...part, state: 'unknown' }];
 	});
 	const { causes } = explain(run.report);
-	const known = new Set(before.findings);
-	const newCauses = causes.filter(cause => !isNoise(cause) && cause.findings.some(one => !known.has(findingKey(one))));
+	const newCauses = causes.filter(cause => !isNoise(cause) && !before.causes.includes(cause.because));
 	return {
 		lost,
 		gained: before.failing.filter(({ id }) => now.get(id)?.state === 'works'),
@@ -72,7 +70,7 @@ export function isWorse({ lost, harmful }: Comparison): boolean {
 }
 
 /** Faults that come and go with the load of a machine. If one stops something, that part is lost. */
-const faultsOfLoad = ['slow-disk', 'member-slow', 'member-pauses', 'client-overload'];
+const faultsOfLoad = ['slow-disk', 'slow-network', 'member-starved', 'member-pauses', 'client-overload'];
 
 function isNoise(cause: ExplainedCause): boolean {
 	return (

@@ -20,8 +20,8 @@ const baseline = v.object({
 	at: moment,
 	working: v.array(part),
 	failing: v.array(part),
-	/** The keys of the findings of all causes, and their subjects. */
-	findings: texts,
+	/** The `because` of each cause, and the subjects of their findings. */
+	causes: texts,
 	troubled: texts,
 	/** IDs of the checks that could not run. */
 	unchecked: texts,

@@ -18,12 +18,13 @@ export const settleMs = { etcd: 30_000, kubernetes: 90_000 } as const;
 /** The time limit of the step that compares, with its last diagnosis. The timer on a host must wait longer. */
 export const compareMs = 150_000;
 
-/** Decides by the latest comparison. `isSettled`: the time to settle is over. */
-export function judgeTrial(comparison: Comparison, isSettled: boolean): TrialVerdict {
+/** Decides by the latest comparison. `waited` is the share of the time to settle that has passed. */
+export function judgeTrial(comparison: Comparison, waited: number): TrialVerdict {
+	const isSettled = waited >= 1;
 	const { lost, gained, starting, newCauses, uncured } = comparison;
 	if (isWorse(comparison)) {
-		// A cause that points at a line of a file does not end by itself.
-		const isFinal = lost.some(({ state }) => state === 'fails') && comparison.harmful.some(({ location }) => location);
+		// A cause that still points at a line of a file after the restart does not end by itself.
+		const isFinal = waited >= 1 / 3 && lost.length > 0 && comparison.harmful.some(({ location }) => location);
 		return { decision: isSettled || isFinal ? 'put-back' : 'wait', reported: describeHarm(comparison) };
 	}
 	// The errors in a log outlast their fault, so a part that works again counts for more.

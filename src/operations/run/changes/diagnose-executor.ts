@@ -44,8 +44,8 @@ export function diagnoseExecutor(
 		for (;;) {
 			const waitedMs = clock.now() - since;
 			const run = await read(step);
-			const isSettled = waitedMs >= (runsKubernetes(run, baseline) ? settleMs.kubernetes : settleMs.etcd);
-			const { decision, reported } = judgeTrial(compareRuns(baseline, run, mustCure ? fault : undefined), isSettled);
+			const waited = waitedMs / (runsKubernetes(run, baseline) ? settleMs.kubernetes : settleMs.etcd);
+			const { decision, reported } = judgeTrial(compareRuns(baseline, run, mustCure ? fault : undefined), waited);
 			if (decision === 'put-back') {
 				throw new ExpectedError(reported);
 			}
