@@ -58,9 +58,12 @@ function describeHarm({ lost, harmful, newCauses }: Comparison): string {
 }
 
 /** The first sentences of the evidence quote the log. */
-function describeCause({ because, evidence, certainty }: ExplainedCause): string {
-	const reason = certainty === 'proved' ? t('Cause: {0}.', because) : t('Likely cause: {0}.', because);
-	return [reason, ...evidence.slice(0, 3)].join(' ');
+function describeCause(cause: ExplainedCause): string {
+	return [nameCause(cause), ...cause.evidence.slice(0, 3)].join(' ');
+}
+
+export function nameCause({ because, certainty }: ExplainedCause): string {
+	return certainty === 'proved' ? t('Cause: {0}.', because) : t('Likely cause: {0}.', because);
 }
 
 function listNames(parts: readonly { readonly name: string }[]): string {
