@@ -48,7 +48,11 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 	const run = await uninterrupted(host, () => runOnce(source, host));
 	// Only on one screen can the report refer to the steps above it.
 	const isOneScreen = process.stdout.isTTY && process.stderr.isTTY && flags.output === undefined;
-	const look = { details: flags.details ?? false, shownEarly: isOneScreen ? early : undefined, fixCommand: fixCommandFor(source) };
+	const look = {
+		details: flags.details ?? false,
+		shownEarly: isOneScreen ? early : undefined,
+		fixCommand: fixCommandFor(source),
+	};
 	await print(render(run, flags.format, version, look), flags.output);
 	await keep(run, flags);
 	const { code, reason } = exitOfDiagnosis(run, source.isLive, flags.failOn);
@@ -65,7 +69,9 @@ export async function runOnce(chosen: ChosenSource, host: Host, source?: Diagnos
 	const { showEarly: show } = host;
 	const showEarly = show && (async (run: Run) => show(await place(run)));
 	const options = { ...readOptions(chosen), files };
-	return place(await diagnose(source ?? (await readSource(chosen)), options, { ...host, ...userOfTerminal, showEarly }));
+	return place(
+		await diagnose(source ?? (await readSource(chosen)), options, { ...host, ...userOfTerminal, showEarly }),
+	);
 }
 
 async function keep(run: ReadRun, { record: path, anonymize = false }: Flags): Promise<void> {

@@ -107,7 +107,7 @@ export class Machines {
 			return this.#enter(this.#workstation, ['--mount', '--net'], `${command} 2>&1 || echo "exit $?"`, '', fixSeconds);
 		};
 		const dryRun = await fix('--dry-run');
-		const cluster = /--cluster[ =](\S+)/.exec(dryRun)?.[1];
+		const cluster = /^Cluster: (\S+)$/m.exec(dryRun)?.[1];
 		const startedAt = Date.now();
 		const output = cluster === undefined ? dryRun : await fix(`--unlock --yes --cluster=${cluster}`);
 		return { output, startedAt, hasChanged: existsSync(join(state, 'quorum', 'plans')) };

@@ -4,6 +4,7 @@ import { sleep } from '../../base/node/wait.ts';
 import { explain } from '../../engine/explain.ts';
 import { listFixes, maxUnattended, whyOwnApproval, type OfferedFix } from '../../operations/changes/choose-fix.ts';
 import { clusterOfRun } from '../../operations/changes/cluster-of-run.ts';
+import { nameCause } from '../../operations/changes/judge-trial.ts';
 import { isSettling } from '../../operations/changes/settling.ts';
 import { clusterLabel, isCluster, type PlanCluster } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
@@ -13,6 +14,7 @@ import { whyUnreached } from '../exit-code.ts';
 import { notify, print, printLines } from '../print.ts';
 import type { SourceRun } from '../sources.ts';
 import { terminalHost, uninterrupted } from '../terminal.ts';
+import { fixCommandOf } from './fix-hint.ts';
 import { planFix, type FixPlan } from './fix-plan.ts';
 import type { FixFlags, FixSource } from './fix-source.ts';
 import { printChanged, printLeft, type Attempt } from './fix-summary.ts';
@@ -53,7 +55,12 @@ export async function fixCauses(source: FixSource, flags: FixFlags): Promise<num
 		throw error;
 	}
 	await printChanged(attempts, flags);
-	return printLeft(run, attempts);
+	const code = await printLeft(run, attempts);
+	if (attempts.some(({ isCovered }) => isCovered)) {
+		const consent = ['--yes', '--cluster', clusterLabel(cluster)];
+		await printLines([t('To fix without questions, run: {0}', fixCommandOf(source.chosen, consent))]);
+	}
+	return code;
 }
 
 async function confirmCluster(cluster: PlanCluster, { yes, dryRun, cluster: named }: FixFlags): Promise<void> {
@@ -108,7 +115,7 @@ async function runFix(offered: OfferedFix, { plan, runner, close }: FixPlan, fla
 	const ownApproval = why && t('It needs your own approval: run `quorum fix` without --yes. {0}', why);
 	if (flags.dryRun) {
 		await print(`\n${runbook(plan)}`);
-		return { ...offered, reason: ownApproval ?? t('This is a dry run.') };
+		return { ...offered, reason: ownApproval ?? t('This is a dry run.'), isCovered: !ownApproval };
 	}
 	if (flags.yes && ownApproval) {
 		return { ...offered, reason: ownApproval };
@@ -116,7 +123,7 @@ async function runFix(offered: OfferedFix, { plan, runner, close }: FixPlan, fla
 	if (flags.cluster === plan.cluster.id) {
 		await demandUniqueId(plan.cluster);
 	}
-	await printLines(['', t('Cause: {0}.', offered.cause.because), '']);
+	await printLines(offered.fix.kind === 'changes' ? [''] : ['', nameCause(offered.cause), '']);
 	// A plan can know the confirmed cluster by another ID.
 	const consent = flags.cluster === undefined ? flags : { ...flags, cluster: plan.cluster.id };
 	return { ...offered, plan, end: await executeFix(plan, runner, consent, close === undefined) };

@@ -62,7 +62,8 @@ async function planForEtcd(
 	signal: AbortSignal,
 ): Promise<FixPlan> {
 	const endpoints = (run.collected.facts.endpoints ?? []).map(({ url }) => url);
-	const opened = source.kind === 'nodes' && (await openEtcdThroughNodes(source.choice, endpoints, flags.timeout, signal));
+	const opened =
+		source.kind === 'nodes' && (await openEtcdThroughNodes(source.choice, endpoints, flags.timeout, signal));
 	try {
 		const { connection, secrets } = opened || (source.kind === 'endpoints' ? source : await enterOf(flags));
 		const options = { comparesData: needsHashes(repair.repair), tell: notify };
@@ -77,7 +78,11 @@ async function planForEtcd(
 }
 
 /** Only for the hosts that the step names. With a hosts file, it names none. */
-async function planRenewal(words: readonly string[], nodes: NodeChoice | undefined, signal: AbortSignal): Promise<Plan> {
+async function planRenewal(
+	words: readonly string[],
+	nodes: NodeChoice | undefined,
+	signal: AbortSignal,
+): Promise<Plan> {
 	const logins = nodes?.kind === 'ssh' ? nodes.hosts : [];
 	const named = logins.filter(({ ssh }) => words.includes(destinationOf(ssh)));
 	const surveyed = await surveyCertificates(named.length > 0 ? named : logins, signal);

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { resolve } from 'node:path';
 import type { Run } from '../../app/diagnosis.ts';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
 import { ExpectedError } from '../../base/errors.ts';
@@ -25,20 +26,25 @@ export interface FixSource {
 
 /** Unlike a diagnosis, it never takes the current context or a default endpoint. */
 export async function openFixSource(given: FixFlags, isGiven: IsTyped): Promise<FixSource> {
-	const { cluster: _confirmation, route = 'api', ...own } = given;
+	const { cluster: _confirmation, yes: _yes, unlock: _unlock, route = 'api', ...own } = given;
 	const isNamed =
 		(['local', 'ssh', 'hosts', 'kubeconfig', 'context', 'connection'] as const).some(isGiven) ||
 		(given.endpoints ?? given.discoverySrv) !== undefined;
 	if (!isNamed && !(await isNodeHere())) {
 		throw new ExpectedError(
-			t('Name the cluster to fix: use --ssh HOST…, --hosts FILE, --context NAME, --connection NAME or --endpoints A,B,C.'),
+			t(
+				'Name the cluster to fix: use --ssh HOST…, --hosts FILE, --context NAME, --connection NAME or --endpoints A,B,C.',
+			),
 		);
 	}
 	if (!isNamed) {
 		notify(t('Diagnosing this machine ({0}) and its cluster.', hostname()));
 	}
 	const flags: Flags = { ...own, route, import: [], manifests: [], check: [], format: 'text', failOn: 'error' };
-	const chosen = await chooseSource(flags, option => option !== 'cluster' && (isGiven(option) || (option === 'local' && !isNamed)));
+	const chosen = await chooseSource(
+		flags,
+		option => option !== 'cluster' && (isGiven(option) || (option === 'local' && !isNamed)),
+	);
 	// A password is asked for only once.
 	const source = await readSource(chosen);
 	return {
@@ -58,8 +64,9 @@ function targetOf(source: DiagnosisSource, { options }: Run): ChangeTarget {
 			return { name: '', isProduction: false, nodes: source.choice };
 		case 'kubernetes': {
 			// The diagnosis has the name of the context, also if the kubeconfig chose it.
-			const through = options?.access?.kubernetes ?? source.choice;
-			return { name: through.context ?? '', isProduction: false, through };
+			const { file, context } = options?.access?.kubernetes ?? source.choice;
+			const through = { ...(file !== undefined && { file: resolve(file) }), ...(context !== undefined && { context }) };
+			return { name: context ?? '', isProduction: false, through };
 		}
 		case 'endpoints':
 			return { name: source.connection.name, isProduction: source.connection.isProduction ?? false };

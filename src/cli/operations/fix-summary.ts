@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { isFailing } from '../../engine/first-line.ts';
 import { decideVerdict } from '../../engine/verdict.ts';
 import { listFixes, type OfferedFix } from '../../operations/changes/choose-fix.ts';
+import { nameCause } from '../../operations/changes/judge-trial.ts';
 import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
 import { isPlanOfChanges, type Plan } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
@@ -18,6 +19,8 @@ export interface Attempt extends OfferedFix {
 	readonly plan?: Plan;
 	readonly end?: PlanEnd;
 	readonly reason?: string;
+	/** In a dry run: `--yes` would approve it. */
+	readonly isCovered?: boolean;
 }
 
 export async function printChanged(attempts: readonly Attempt[], flags: FixFlags): Promise<void> {
@@ -27,7 +30,7 @@ export async function printChanged(attempts: readonly Attempt[], flags: FixFlags
 		}
 		const title = end.outcome === 'completed' ? plan.title : t('{0}: stopped', plan.title);
 		const undo = isPlanOfChanges(plan) ? [`  ${t('To undo, run: {0}', undoCommand(plan.id, flags))}`] : [];
-		return [`- ${title}`, `  ${t('Cause: {0}.', cause.because)}`, ...undo];
+		return [`- ${title}`, `  ${nameCause(cause)}`, ...undo];
 	});
 	await printLines(lines.length === 0 ? ['', t('No changes were made.')] : ['', t('Changed:'), ...lines]);
 }

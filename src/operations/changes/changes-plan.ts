@@ -1,4 +1,3 @@
-import { posix } from 'node:path';
 import type { Run } from '../../app/diagnosis.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -18,7 +17,10 @@ import { stepsOfTrials } from './trial-steps.ts';
 type Requested = ChangeRequest['changes'];
 
 /** The cause that asks for all the changes in this diagnosis. The request can be from an old one. Undefined for an edit by the user. */
-export function findRequestedCause({ changes, cause }: ChangeRequest, run: Pick<Run, 'report'>): ExplainedCause | undefined {
+export function findRequestedCause(
+	{ changes, cause }: ChangeRequest,
+	run: Pick<Run, 'report'>,
+): ExplainedCause | undefined {
 	if (!cause) {
 		return undefined;
 	}
@@ -83,7 +85,7 @@ function titleOf(changes: Requested): string {
 	const hosts = list(onHosts.map(({ host }) => host));
 	const edits = onHosts.filter(change => change.kind === 'edit-file' || change.kind === 'write-file');
 	if (edits.length === onHosts.length) {
-		return t('Edit {0} on {1}', list(edits.map(({ path }) => posix.basename(path))), hosts);
+		return t('Edit {0} on {1}', list(edits.map(({ path }) => path.slice(path.lastIndexOf('/') + 1))), hosts);
 	}
 	const components = onHosts.flatMap(change => ('components' in change ? change.components : []));
 	return components.length > 0 ? t('Repair {0} on {1}', list(components), hosts) : t('Repair {0}', hosts);

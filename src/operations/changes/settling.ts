@@ -14,5 +14,7 @@ export function isSettling(before: Seen, fixed: ExplainedCause, after: Seen): bo
 			because !== fixed.because && certainty !== 'open' && !roots?.includes(fixed.cause),
 	);
 	const isStanding = ({ cause }: ExplainedCause): boolean => standing.some(each => each.cause === cause);
-	return !explain(after.report).causes.every(isStanding) || readParts(after).parts.some(({ state }) => state === 'starting');
+	return (
+		!explain(after.report).causes.every(isStanding) || readParts(after).parts.some(({ state }) => state === 'starting')
+	);
 }

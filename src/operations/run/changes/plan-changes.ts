@@ -1,4 +1,6 @@
 import type { Run } from '../../../app/diagnosis.ts';
+import { ExpectedError } from '../../../base/errors.ts';
+import { t } from '../../../base/localize.ts';
 import { findRequestedCause, planOfChanges } from '../../changes/changes-plan.ts';
 import type { ChangeRequest, ChangeTarget } from '../../changes/request.ts';
 import { planId } from '../../maintenance/parts.ts';
@@ -17,6 +19,9 @@ export async function planChanges(
 	signal: AbortSignal,
 	diagnosed?: Run,
 ): Promise<Plan> {
+	if (!target.nodes && !target.through) {
+		throw new ExpectedError(t('A change needs SSH access to the hosts, or a kubeconfig context.'));
+	}
 	const run = diagnosed ?? (await diagnoseTarget(target, signal));
 	signal.throwIfAborted();
 	const cause = findRequestedCause(request, run);
