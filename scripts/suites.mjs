@@ -160,6 +160,12 @@ export const suites = {
 		needs: { namespaces: true, sshd: true, drillNodes: true },
 		alone: true,
 	},
+	'drill-window': {
+		size: 'lab',
+		files: ['test/drills/kubeadm/window.test.ts'],
+		needs: { namespaces: true, sshd: true, drillNodes: true, ...browser },
+		alone: true,
+	},
 	'cluster-api': {
 		size: 'lab',
 		args: [join('test', 'cluster-api', 'in-own-network.ts')],

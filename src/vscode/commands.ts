@@ -12,6 +12,7 @@ export const commands = {
 	saveManifest: () => import('./backups/save-manifest.ts'),
 	closeBundle: () => import('./bundles/open-bundle.ts'),
 	openBundle: () => import('./bundles/open-bundle.ts'),
+	undoChanges: () => import('./changes/undo-changes.ts'),
 	addConnection: () => import('./connection/add-connection.ts'),
 	editConnection: () => import('./connection/edit-connection.ts'),
 	lockConnection: () => import('./connection/lock-connection.ts'),

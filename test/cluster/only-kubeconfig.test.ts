@@ -9,6 +9,7 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { quorum } from '../support/command-line.ts';
 import { until } from '../support/operations.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { labScript } from './lab-node.ts';
 import { cluster, type NodeName } from './shared-cluster.ts';
 
 describe('An administrator with only admin.conf, who reaches only the API servers', function () {
@@ -107,7 +108,13 @@ describe('An administrator with only admin.conf, who reaches only the API server
 		const assertShrunk = await fragment();
 		const workspace = join(dir, 'work');
 		mkdirSync(workspace);
-		const launcher = [process.execPath, join(import.meta.dirname, 'lab', 'code-on-laptop.ts'), join(dir, 'code.sock')];
+		const launcher = [
+			process.execPath,
+			join(import.meta.dirname, 'lab', 'code-on-laptop.ts'),
+			join(dir, 'code.sock'),
+			labScript,
+			'laptop',
+		];
 		const settings = { 'git.enabled': false, 'window.title': '${rootName}' };
 		const opened = await startWindow(
 			{ workspace, launcher, settings, env: { KUBECONFIG: cluster.kubeconfig } },

@@ -14,6 +14,7 @@ import {
 } from '../e2e/workbench.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { labScript } from './lab-node.ts';
 import { cluster } from './shared-cluster.ts';
 import { fillDatabase, windowFaults } from './window-faults.ts';
 
@@ -31,7 +32,13 @@ describe('From an empty sidebar to green with only a kubeconfig', function () {
 		dir = makeTempDir('window-cures');
 		const workspace = join(dir, 'work');
 		mkdirSync(workspace);
-		const launcher = [process.execPath, join(import.meta.dirname, 'lab', 'code-on-laptop.ts'), join(dir, 'code.sock')];
+		const launcher = [
+			process.execPath,
+			join(import.meta.dirname, 'lab', 'code-on-laptop.ts'),
+			join(dir, 'code.sock'),
+			labScript,
+			'laptop',
+		];
 		// The elections of all faults add up in this lab, and count for ten minutes.
 		const severity = { ...withoutTimedChecks['quorum.severity'], 'kubernetes/leader-flaps': 'off' };
 		const settings = { 'git.enabled': false, 'window.title': '${rootName}', 'quorum.severity': severity };

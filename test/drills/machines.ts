@@ -82,7 +82,12 @@ export class Machines {
 
 	/** Starts a program on the workstation that ends with the lab. */
 	launch(...command: readonly string[]): void {
-		this.#spawn('nsenter', [`--target=${this.#workstation}`, '--mount', '--net', ...command]);
+		this.#spawn('nsenter', [...this.workstationFlags, ...command]);
+	}
+
+	/** With these, nsenter runs a program on the workstation. */
+	get workstationFlags(): string[] {
+		return [`--target=${this.#workstation}`, '--mount', '--net'];
 	}
 
 	/** Runs `quorum diagnose` on the workstation or a host. */

@@ -5,6 +5,7 @@ import { stateFolder } from '../../base/node/state-folder.ts';
 import { ignoreMissing } from '../../base/node/write-file.ts';
 import { isOfCluster, type SeenCluster } from '../../model/cluster-identity.ts';
 import type { PlanRun } from '../../model/course.ts';
+import { canUndo } from '../changes/undo-plan.ts';
 import type { Journal } from '../journal.ts';
 import { changesCluster, isForApiServer, type Plan } from '../plan.ts';
 import { findJournal, journalIds } from './journals.ts';
@@ -22,12 +23,27 @@ export async function readPlanRuns(
 	cluster: SeenCluster & { readonly name: string },
 	folder = stateFolder(),
 ): Promise<PlanRun[]> {
+	const own = (await readNewestJournals(folder)).filter(({ plan }) => isPlanFor(plan, cluster));
+	const runs = await Promise.all(own.map(journal => describeRun(journal, folder)));
+	return runs.filter(({ state, writtenAt }) => state === 'running' || cluster.at - writtenAt < maxAgeMs);
+}
+
+/** The newest of these plans of the last day that has left changes. None while that plan runs. */
+export async function findUndoableRun(
+	isOwn: (plan: Plan) => boolean,
+	now: number,
+	folder = stateFolder(),
+): Promise<(PlanRun & { readonly id: string }) | undefined> {
+	const journal = (await readNewestJournals(folder)).findLast(each => isOwn(each.plan) && canUndo(each));
+	const run = journal && { ...(await describeRun(journal, folder)), id: journal.plan.id };
+	return run && run.state !== 'running' && now - run.writtenAt < maxAgeMs ? run : undefined;
+}
+
+async function readNewestJournals(folder: string): Promise<Journal[]> {
 	const ids = (await journalIds(folder)).slice(-maxJournals);
 	const read = await Promise.all(ids.map(id => readIfChanged(folder, id)));
 	parsed = new Map(read);
-	const own = read.flatMap(([, { journal }]) => (journal && isPlanFor(journal.plan, cluster) ? [journal] : []));
-	const runs = await Promise.all(own.map(journal => describeRun(journal, folder)));
-	return runs.filter(({ state, writtenAt }) => state === 'running' || cluster.at - writtenAt < maxAgeMs);
+	return read.flatMap(([, { journal }]) => journal ?? []);
 }
 
 /** A journal that cannot be read is left out here. The list of interrupted plans reports it. */

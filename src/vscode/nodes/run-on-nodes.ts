@@ -5,9 +5,9 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { sourceOf, type Cluster } from '../clusters/cluster.ts';
 import { isOfOtherCluster, runDiagnosis } from '../diagnosis/run-diagnosis.ts';
-import type { SessionRun, Source } from '../session.ts';
+import type { SessionRun } from '../session.ts';
 import { hostFilesOf } from '../../host/host-files.ts';
-import { thisMachineKey } from './this-machine.ts';
+import { sourceOfNodes } from './node-source.ts';
 
 /** Diagnoses nodes with progress and a cancel button. Without a cluster, the report gets its own row. */
 export function runOnNodes(
@@ -38,14 +38,6 @@ export function runOnNodes(
 			return choice.kind === 'local' ? { ...placed, readableFiles: await findReadableFiles(run) } : placed;
 		},
 	});
-}
-
-export function sourceOfNodes(choice: NodeChoice): Source {
-	if (choice.kind === 'local') {
-		return { key: thisMachineKey, name: t('This machine'), kind: 'nodes', skipVerify: false };
-	}
-	const name = choice.hosts.map(({ ssh }) => ssh.name).join(', ');
-	return { key: `nodes:ssh:${name}`, name, kind: 'nodes', skipVerify: false };
 }
 
 async function findReadableFiles({ collected }: Run): Promise<Set<string>> {

@@ -6,7 +6,8 @@ import { isBackupKey } from '../backups/backups.ts';
 import type { Operation } from './cluster-operations.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
-import { findQuotaToSet, repairs as storedRepairs } from '../../model/action.ts';
+import { repairs as storedRepairs } from '../../model/action.ts';
+import { findRepair } from '../../model/changes/find-fix.ts';
 import type { CardAction } from '../../report/page/advice-part.ts';
 
 /** `raise-quota` follows from the flags of a step. It is not stored, because earlier releases could not read it. */
@@ -57,15 +58,14 @@ export function repairOf(
 
 /** The plan in the action of a cause, with the arguments of the command that opens it. None if other steps must come first. */
 export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 'steps'>): OfferedRepair | undefined {
-	const step = steps.find(({ repair, kind }) => repair !== undefined || kind !== 'manual');
-	const quotaBytes = step?.kind === 'restart' ? findQuotaToSet(step) : undefined;
-	if (quotaBytes !== undefined) {
-		const repair = repairOf('raise-quota', source, undefined);
-		return repair && { repair, args: [source.key, repair, undefined, quotaBytes], does: step && [step] };
+	const named = findRepair(steps);
+	const repair = named && repairOf(named.repair, source, named.memberId);
+	if (!repair) {
+		return undefined;
 	}
-	const memberId = step?.repair === 'replace' || step?.repair === 'renew' ? step.members?.[0]?.id : undefined;
-	const repair = step?.repair && repairOf(step.repair, source, memberId);
-	return repair && { repair, args: [source.key, repair, memberId], does: [step] };
+	const { step, memberId, quotaBytes } = named;
+	const args = [source.key, repair, memberId] as const;
+	return { repair, args: quotaBytes === undefined ? args : [...args, quotaBytes], does: [step] };
 }
 
 /** If a cause explains the finding, its action decides: the plan of the check alone can do harm. */

@@ -1,5 +1,6 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
+import { ownChanges } from '../findings/fix-action.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
 import { repairOf, repairOperation } from './finding-plans.ts';
 import { FindingNode } from '../tree/finding-node.ts';
@@ -21,6 +22,9 @@ export async function fixFinding(
 		return from.repair && fixFinding(app, ...from.repair.args);
 	}
 	const key = clusterKeyOf(from);
+	if (key !== undefined && id === ownChanges) {
+		return (await import('../changes/fix-cause.ts')).fixCause(app, key, String(member));
+	}
 	const memberId = typeof member === 'string' ? member : undefined;
 	const quotaBytes = Number.isSafeInteger(quota) ? Number(quota) : undefined;
 	const repair = key === undefined ? undefined : repairOf(String(id), { kind: 'connection', key }, memberId);

@@ -5,18 +5,17 @@ import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.t
 import { renewalPlan } from '../../operations/certificates/renewal-plan.ts';
 import { renewCertificatesPlan } from '../../operations/maintenance/renew-certificates.ts';
 import type { Plan } from '../../operations/plan.ts';
-import type { PlanEnd, PlanRunner } from '../../operations/run/execute-plan.ts';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { surveyCertificates } from '../../operations/run/survey-certificates.ts';
 import type { App } from '../app.ts';
 import { askHostsText } from '../nodes/ask-hosts.ts';
 import { readNodeChoice } from '../nodes/node-hosts.ts';
+import { accessToHosts } from './host-access.ts';
 import { perform } from './operate-cluster.ts';
-import { isProductionAmong } from './own-copy.ts';
 import { pickMember } from './pick-member.ts';
 import { PlanPart } from './plan-part.ts';
 import { choosePlanTarget, type PlanTarget } from './plan-target.ts';
-import { accessBy } from './run-plan.ts';
-import { walkPlan, type Walk } from './walk-plan.ts';
+import { walkPlan } from './walk-plan.ts';
 
 /** Asks before it connects to etcd, because an expired certificate prevents that. */
 export async function renewInEditor(app: App, cluster: unknown, memberId?: string): Promise<PlanEnd | undefined> {
@@ -89,19 +88,4 @@ async function renewOverSsh(app: App, target: PlanTarget): Promise<PlanEnd | und
 export async function resumeRenewal(app: App, entry: ContextEntry, plan: Plan): Promise<PlanEnd | undefined> {
 	const access = await accessToHosts(app, { key: entry.key, name: entry.context.name, entry });
 	return walkPlan(app, await PlanPart.open(app, entry.key, plan.title), { ...access, plan, isResumed: true });
-}
-
-/** Needs no API server, which is down if its certificates have expired. */
-async function accessToHosts(
-	app: App,
-	{ saved, entry, name }: PlanTarget,
-	hostSecrets: NonNullable<PlanRunner['hostSecrets']> = {},
-): Promise<Omit<Walk, 'plan'>> {
-	if (saved) {
-		return accessBy(app, saved, await app.connections.secretsOf(saved), hostSecrets);
-	}
-	const endpoints = (entry && (await app.kubernetes.etcdOf(entry)).options().etcdUrls) ?? [];
-	const others = (await app.connections.all()).map(({ connection }) => connection);
-	const isProduction = isProductionAmong({ name, endpoints }, others);
-	return { runner: { connection: { name, endpoints: [], isProduction }, secrets: {}, hostSecrets } };
 }

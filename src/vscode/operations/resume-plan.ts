@@ -2,7 +2,7 @@ import { window } from 'vscode';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { isFinished } from '../../operations/journal.ts';
+import { canResume } from '../../operations/journal.ts';
 import { clusterLabel, isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { App } from '../app.ts';
 
@@ -10,7 +10,7 @@ import type { App } from '../app.ts';
 export async function resumePlan(app: App): Promise<PlanEnd | undefined> {
 	const { allJournals } = await import('../../operations/run/plans.ts');
 	const journals = await allJournals(undefined, message => void window.showWarningMessage(message));
-	const open = journals.filter(journal => !isFinished(journal)).reverse();
+	const open = journals.filter(canResume).reverse();
 	if (open.length === 0) {
 		throw new ExpectedError(t('No interrupted plans found.'));
 	}

@@ -5,12 +5,12 @@ import { stepText } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
-import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
+import { describeTrialStop, type TrialStop } from '../../operations/changes/trial-stop.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
 import { standingOf } from '../../operations/journal.ts';
 import { findKeyCall } from '../../operations/keys/undo-plan.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
-import { changesCluster, type Plan } from '../../operations/plan.ts';
+import { changesCluster, isPlanOfChanges, type Plan } from '../../operations/plan.ts';
 import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../operations/run/execute-plan.ts';
 import type { PlanStop } from '../../operations/run/execute-steps.ts';
 import { journalOf } from '../../operations/run/plans.ts';
@@ -85,14 +85,7 @@ async function askToUnlock(app: App, part: PlanPart, walk: Walk): Promise<Walk |
 		? unlockOffer(saved)
 		: {
 				label: t('Unlock for This Plan'),
-				sentences: [
-					plan.execContext === undefined
-						? t('Quorum only reads from {0}. Allow this plan to change its etcd?', runner.connection.name)
-						: t(
-								'Quorum only reads from {0}. Allow this plan to make changes with etcdctl in its etcd pods?',
-								runner.connection.name,
-							),
-				],
+				sentences: [unlockQuestion(plan, runner.connection.name)],
 			};
 	const choices = [
 		{ label, value: true, isMain: true },
@@ -108,6 +101,15 @@ async function askToUnlock(app: App, part: PlanPart, walk: Walk): Promise<Walk |
 	// A copy can have another name, by which an interrupted plan finds its connection.
 	const cluster = { ...plan.cluster, name: own.connection.name };
 	return withConnection(app, { ...walk, plan: { ...plan, cluster } }, own);
+}
+
+function unlockQuestion(plan: Plan, name: string): string {
+	if (isPlanOfChanges(plan)) {
+		return t('Quorum only reads from {0}. Allow this plan to change it?', name);
+	}
+	return plan.execContext === undefined
+		? t('Quorum only reads from {0}. Allow this plan to change its etcd?', name)
+		: t('Quorum only reads from {0}. Allow this plan to make changes with etcdctl in its etcd pods?', name);
 }
 
 async function withConnection(app: App, walk: Walk, saved: SavedConnection): Promise<Walk> {
@@ -147,24 +149,45 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 			...stepsAfterPlan(plan).flatMap(step => [stepText(step), ...shownCommands(step).map(each => `\`${each}\``)]),
 		];
 		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, undoButtons(app, part, walk));
-		if (diagnose !== undefined && app.clusters.stateOf(part.key).diagnosis) {
-			void diagnoseAfter(app, part.key, diagnose);
-		}
 	} else if (end.outcome === 'put-back') {
-		const sentences = [...describeTrialStop(end), end.reported];
-		part.end({ stage: 'stopped', title: t('{0}: stopped', plan.title), sentences }, [runbookButton(app, plan)]);
+		showPutBack(app, part, plan, end);
+	} else if (isPlanOfChanges(plan)) {
+		// An undo is not resumed. A new one skips what this one has done.
+		const sentences = [t('Stopped at step "{0}": {1}', end.stopped.title, end.reported)];
+		const buttons = [...(walk.retry ? [walk.retry] : []), runbookButton(app, plan)];
+		part.end({ stage: 'stopped', title: t('{0}: stopped', plan.title), sentences }, buttons);
 	} else {
 		showStop(app, part, walk, end);
 	}
+	const isOutdated = isPlanOfChanges(plan)
+		? end.outcome !== 'refused'
+		: end.outcome === 'completed' && app.clusters.stateOf(part.key).diagnosis !== undefined;
+	if (diagnose !== undefined && isOutdated) {
+		void diagnoseAfter(app, part.key, diagnose);
+	}
+}
+
+function showPutBack(app: App, part: PlanPart, plan: Plan, end: TrialStop): void {
+	const isLeft = end.hasKept || end.failures.length > 0;
+	const title = end.restored > 0 && !isLeft ? t('{0}: put back', plan.title) : t('{0}: stopped', plan.title);
+	const [result = '', ...details] = describeTrialStop(end);
+	const sentences = [result, t('Stopped at step "{0}": {1}', end.stopped.title, end.reported), ...details];
+	const undo = isLeft ? [undoButton(part, 'quorum.undoChanges', part.key, plan)] : [];
+	part.end({ stage: 'stopped', title, sentences }, [...undo, runbookButton(app, plan)]);
+}
+
+function undoButtons(app: App, part: PlanPart, { plan, saved }: Walk): Button[] {
+	if (isPlanOfChanges(plan) && plan.undoes === undefined) {
+		return [undoButton(part, 'quorum.undoChanges', part.key, plan), runbookButton(app, plan)];
+	}
+	return saved && findKeyCall(plan)
+		? [undoButton(part, 'quorum.undoKeys', saved.key, plan), runbookButton(app, plan)]
+		: [];
 }
 
 /** The button stays usable, because the user can cancel a question before the new plan takes the place of this one. */
-function undoButtons(app: App, part: PlanPart, { plan, saved }: Walk): Button[] {
-	if (!saved || !findKeyCall(plan)) {
-		return [];
-	}
-	const undo = (): Thenable<unknown> => commands.executeCommand('quorum.undoKeys', saved.key, plan.id);
-	return [part.button(t('Undo…'), undo, { isRepeatable: true }), runbookButton(app, plan)];
+function undoButton(part: PlanPart, command: string, key: string, { id }: Plan): Button {
+	return part.button(t('Undo…'), () => commands.executeCommand(command, key, id), { isRepeatable: true });
 }
 
 /** A diagnosis that is still running has seen the cluster before the last step, and a new one would only join it. */

@@ -8,6 +8,7 @@ export const pageCommands = {
 	copyRole: 'quorum.copyRole',
 	export: 'quorum.exportReport',
 	fix: 'quorum.fixFinding',
+	undo: 'quorum.undoChanges',
 	answerPlan: 'quorum.answerPlan',
 	recover: 'quorum.recoverCluster',
 	change: 'quorum.changeFiles',

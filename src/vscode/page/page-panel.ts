@@ -3,6 +3,7 @@ import type { Html } from '../../report/page/html.ts';
 import { findUpdate, type PageContent } from '../../report/page/page-update.ts';
 import { documentOf } from '../../report/page/page.ts';
 import type { App } from '../app.ts';
+import { readLastChange } from '../changes/last-change.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import type { Ending } from '../emitter.ts';
 import { bodyOf } from './cluster-page-content.ts';
@@ -30,6 +31,7 @@ export class ClusterPage {
 	#key: string;
 	#cluster: Cluster | undefined;
 	#isLoaded = false;
+	#lastChange: Html | undefined;
 	#watching: Ending | undefined;
 	/** What the page has got since it was loaded. */
 	#sent: PageContent | undefined;
@@ -82,6 +84,15 @@ export class ClusterPage {
 		}
 		this.#watch();
 		this.update();
+		this.#showLastChange(cluster).catch(error => this.#app.log.failure(error));
+	}
+
+	/** The end of each plan loads the page again. */
+	async #showLastChange(cluster: Cluster | undefined): Promise<void> {
+		this.#lastChange = cluster && (await readLastChange(cluster));
+		if (!this.#isDisposed) {
+			this.update();
+		}
 	}
 
 	moveTo(key: string): void {
@@ -99,7 +110,10 @@ export class ClusterPage {
 
 	update(): void {
 		if (this.#isLoaded && this.panel.visible) {
-			const own = [...(this.#registry.parts.get(this.#key)?.values() ?? [])];
+			const parts = this.#registry.parts.get(this.#key);
+			// An open plan has its own button.
+			const lastChange = this.#lastChange && !parts?.has('plan') ? [this.#lastChange] : [];
+			const own = [...lastChange, ...(parts?.values() ?? [])];
 			const body = bodyOf(this.#app, this.#key, this.#cluster, own).html;
 			const now = { body, trends: this.#app.clusters.stateOf(this.#key).trends };
 			const update = findUpdate(this.#sent, now);

@@ -1,0 +1,154 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync } from 'node:fs';
+import { join } from 'node:path';
+import { planOf, pressInPlan } from '../../e2e/plan.ts';
+import { openView, rowOf, startWindow, untilAtRest, webviewOf, withoutTimedChecks } from '../../e2e/workbench.ts';
+import type { BrowserWindow } from '../../support/browser-window.ts';
+import { Machines } from '../machines.ts';
+import { bootNodes, installCluster, type Cluster } from './cluster.ts';
+import { manifestOf, paths, pauseImage } from './node-files.ts';
+import { deployments, openShop } from './shop.ts';
+
+describe('From an empty sidebar to green without a terminal', function () {
+	this.timeout(400_000);
+	const slow = { timeout: 60_000 };
+	let machines: Machines;
+	let cluster: Cluster;
+	let window: BrowserWindow;
+	/** Removes the fault of a test that has failed, so that the next one does not depend on it. */
+	let repair: (() => Promise<unknown>) | undefined;
+
+	before(async () => {
+		machines = new Machines({ deadlineSeconds: 240, usesCgroupV1: true });
+		cluster = await installCluster(await bootNodes(machines, 1));
+		await openShop(cluster);
+		// Only the workstation sees this mount.
+		await machines.run(`mount --bind ${machines.sshConfig} /etc/ssh/ssh_config`);
+		await cluster.kubectl('wait --for=condition=Available deployments --all --all-namespaces --timeout=120s');
+	});
+
+	afterEach(async function () {
+		try {
+			if (this.currentTest?.isFailed()) {
+				await window?.screenshot(`fix-failed-${this.currentTest.title}`);
+				await repair?.();
+			}
+		} finally {
+			await window?.close();
+		}
+	});
+
+	after(() => machines?.close());
+
+	const header = (name: string) => webviewOf(window).locator('header.top').getByRole('link', { name, exact: true });
+	const card = (hasText: string) => webviewOf(window).locator('article.card:is(.error, .warning)', { hasText }).first();
+	const photograph = (name: string) => window.screenshot(`fix-${name}`);
+
+	/** A new VS Code, which knows only the kubeconfig. */
+	async function openWorkstation(): Promise<void> {
+		const workspace = mkdtempSync(join(machines.dir, 'work-'));
+		const forwarder = join(import.meta.dirname, '..', '..', 'cluster', 'lab', 'code-on-laptop.ts');
+		const launcher = [process.execPath, forwarder, `${workspace}.sock`, 'nsenter', ...machines.workstationFlags];
+		const settings = { 'git.enabled': false, 'window.title': 'Lab', 'quorum.timeout': '20s', ...withoutTimedChecks };
+		window = await startWindow(
+			{ workspace, launcher, settings, env: { KUBECONFIG: cluster.kubeconfig } },
+			{ width: 1440, height: 900 },
+		);
+	}
+
+	async function diagnose(name: string): Promise<void> {
+		await openView(window);
+		const row = await untilAtRest(rowOf(window, /^kubernetes-admin/));
+		await row.hover();
+		await photograph(`${name}-1-sidebar`);
+		await row.locator('.action-label[aria-label^="Diagnose"]').click();
+	}
+
+	/** Takes the hosts that Quorum proposes. */
+	async function checkNodes(name: string): Promise<void> {
+		await header('Check the Nodes…').waitFor(slow);
+		await webviewOf(window)
+			.getByText('diagnosing…')
+			.waitFor({ state: 'hidden', ...slow });
+		await photograph(`${name}-2-symptom`);
+		await header('Check the Nodes…').click();
+		const input = window.page.locator('.quick-input-box input');
+		await input.waitFor();
+		await photograph(`${name}-3-hosts`);
+		await input.press('Enter');
+	}
+
+	async function pressMainButton(name: string, label: string, cause: string): Promise<void> {
+		await card(cause).locator('a.main', { hasText: label }).waitFor(slow);
+		await photograph(`${name}-4-cause`);
+		await header(label).click();
+	}
+
+	async function runPlan(name: string, removed: string, added: string): Promise<void> {
+		await planOf(window).and(webviewOf(window).locator('.review, .stopped')).waitFor(slow);
+		await photograph(`${name}-5-plan`);
+		assert.match(await planOf(window).innerText(), /Unlock for This Plan/);
+		assert.ok((await planOf(window).locator('del').innerText()).includes(removed));
+		assert.ok((await planOf(window).locator('ins').innerText()).includes(added));
+		await pressInPlan(window, 'Unlock for This Plan');
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window).locator('li.running').waitFor();
+		await photograph(`${name}-6-running`);
+		await planOf(window).and(webviewOf(window).locator('.completed, .stopped')).waitFor({ timeout: 180_000 });
+		await photograph(`${name}-7-ended`);
+		assert.match(await planOf(window).innerText(), /^.*: completed\n/);
+	}
+
+	async function assertGreen(name: string): Promise<void> {
+		await webviewOf(window).locator('header.healthy').waitFor(slow);
+		await window.page.locator('.statusbar-item .codicon-pass').waitFor();
+		await photograph(`${name}-8-green`);
+	}
+
+	it('rolls back a wrong image', async () => {
+		const wrong = 'registry.lab.test/shop/web:2.0';
+		const setImage = (image: string) => cluster.kubectl(`-n shop set image deployment/web app=${image}`);
+		const readImage = async () => (await cluster.read(`${deployments}/web`)).spec.template.spec.containers[0].image;
+		repair = () => setImage(pauseImage);
+		await setImage(wrong);
+		await openWorkstation();
+		await diagnose('image');
+		await pressMainButton('image', 'Roll Back…', wrong);
+		await runPlan('image', wrong, pauseImage);
+		assert.equal(await readImage(), pauseImage);
+		await assertGreen('image');
+	});
+
+	it('fixes the kubelet configuration of the worker', async () => {
+		const worker = cluster.hosts[1];
+		const before = await worker.run(`cat ${paths.kubeletConfig}`);
+		const write = (text: string) => worker.run(`cat >${paths.kubeletConfig}; systemctl restart kubelet`, text);
+		repair = () => write(before);
+		await write(before.replace('cgroupDriver: cgroupfs', 'cgroupDriver: cgroupsf'));
+		await openWorkstation();
+		await cluster.kubectl('wait --for=condition=Ready=Unknown node/worker-1 --timeout=120s');
+		await diagnose('kubelet');
+		await checkNodes('kubelet');
+		await pressMainButton('kubelet', 'Fix…', 'cgroupsf');
+		await runPlan('kubelet', 'cgroupsf', 'cgroupfs');
+		assert.equal(await worker.run(`cat ${paths.kubeletConfig}`), before);
+		await assertGreen('kubelet');
+	});
+
+	it('fixes a flag of the only API server', async () => {
+		const [host] = cluster.hosts;
+		const manifest = manifestOf('kube-apiserver');
+		const [flag, typo] = ['--authorization-mode', '--authorisation-mode'];
+		const before = await host.run(`cat ${manifest}`);
+		repair = () => host.run(`cat >${manifest}`, before);
+		await host.run(`sed -i s/${flag}=/${typo}=/ ${manifest}
+			until grep -qr 'unknown flag: ${typo}' /var/log/pods; do sleep 1; done`);
+		await openWorkstation();
+		await diagnose('flag');
+		await checkNodes('flag');
+		await pressMainButton('flag', 'Fix…', typo);
+		await runPlan('flag', typo, flag);
+		assert.equal(await host.run(`cat ${manifest}`), before);
+		await assertGreen('flag');
+	});
+});
