@@ -45,6 +45,10 @@ export function findSuspect(
 	if (!/^(?:host|kubernetes)\//.test(cause.cause) || cause.cause === 'host/address-missing') {
 		return undefined;
 	}
+	// The Service has the right address, and the other nodes can be as wrong as this one.
+	if (cause.cause === 'kubernetes/dns-address-wrong') {
+		return undefined;
+	}
 	// The correction would start a member without its data.
 	if (facts.hosts?.some(host => 'state' in host && host.state.etcdData && !host.state.etcdData.databaseBytes)) {
 		return undefined;

@@ -9,6 +9,7 @@ function stepsOf(edit?: (facts) => unknown): string {
 
 function moveService(facts): void {
 	facts.services.objects.find(({ metadata }) => metadata.name === 'kube-dns').spec.clusterIP = '10.96.200.7';
+	facts.kubeadmConfig.config.kubeletFields = { clusterDNS: '10.96.0.10' };
 }
 
 describe('The steps for a wrong address of DNS', () => {
