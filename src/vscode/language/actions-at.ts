@@ -7,6 +7,7 @@ import type { FindingAction } from '../findings/finding-action.ts';
 import { actionsOf } from '../findings/finding-actions.ts';
 import { findMarked } from '../findings/live-markers.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
+import { knownValueAction } from './known-value.ts';
 
 /** The hover has these, too. */
 const notAtLightbulb = new Set<string>([pageCommands.ignore, pageCommands.copy, pageCommands.check]);
@@ -25,7 +26,8 @@ export function actionsAt(document: TextDocument, diagnostics: readonly Diagnost
 		.slice(0, 1)
 		.map(first => commandAction({ title: t('Explain'), command: pageCommands.check, args: [checkOf(first)] }, first));
 	const ignoring = document.uri.scheme === 'quorum' ? [] : sorted.flatMap(each => ignoreAction(document, each) ?? []);
-	return withoutRepeated([...repairs, ...explain, ...ignoring]);
+	const known = document.uri.scheme === 'quorum' ? [] : sorted.flatMap(each => knownValueAction(document, each) ?? []);
+	return withoutRepeated([...known, ...repairs, ...explain, ...ignoring]);
 }
 
 /** The actions for findings of a cluster as links, one line for each marker. */
