@@ -10,6 +10,10 @@ export interface Denial extends DeniedRequest {
 const denied =
 	/User \\{0,3}"(system:[\w:-]{1,120})\\{0,3}" cannot (\w{1,20}) resource \\{0,3}"([\w/]{1,60})\\{0,3}" in API group \\{0,3}"(?:apps|batch|policy|(?:discovery|coordination)\.k8s\.io)?\\{0,3}"/;
 
+/** The scheduler does not start without them, and has a second role for volumes. */
+const deniedClasses =
+	/User \\{0,3}"system:kube-scheduler\\{0,3}" cannot (list|watch) resource \\{0,3}"storageclasses\b/;
+
 /** Source: the bootstrap policy of Kubernetes, and the add-ons of kubeadm. */
 const roles: ReadonlyMap<string, string> = new Map([
 	['kube-scheduler', 'system:kube-scheduler'],
@@ -20,6 +24,15 @@ const roles: ReadonlyMap<string, string> = new Map([
 
 /** Undefined unless the API server denies `program` itself, or one of its controllers. */
 export function readDenial(line: string, program: string): Denial | undefined {
+	const [, ofClasses] = (program === 'kube-scheduler' && deniedClasses.exec(line)) || [];
+	if (ofClasses !== undefined) {
+		return {
+			user: 'system:kube-scheduler',
+			verb: ofClasses,
+			resource: 'storageclasses',
+			role: 'system:volume-scheduler',
+		};
+	}
 	// A webhook can quote the denial of its own account. That ConfigMap has a Role of its own.
 	const isOfOther = line.includes('webhook') || line.includes('extension-apiserver-authentication');
 	const [, user = '', verb = '', resource = ''] = (isOfOther ? undefined : denied.exec(line)) ?? [];

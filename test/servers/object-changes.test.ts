@@ -37,7 +37,7 @@ describe('Changes to objects, with a real API server and its controllers, and a 
 	let kubectlFolder: string;
 
 	before(async () => {
-		server = await startKubeApiServer({ users: ['guest'] });
+		server = await startKubeApiServer({ users: ['guest'], admitsAccounts: true });
 		const file = server.kubeconfig();
 		target = { name: 'test', isProduction: false, through: { file } };
 		kubectlFolder = dirname((await ensureKubernetes('kubectl')).file);
@@ -51,6 +51,7 @@ describe('Changes to objects, with a real API server and its controllers, and a 
 		);
 		controllers.launch();
 		await server.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } });
+		await server.request('POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name: 'default' } });
 		for (const name of ['w-1', 'w-2']) {
 			await server.create({ ...nodeOf(name), metadata: { name } });
 			await server.request('PATCH', `/api/v1/nodes/${name}`, { spec: { taints: null } });
@@ -246,6 +247,63 @@ describe('Changes to objects, with a real API server and its controllers, and a 
 				await server.request('DELETE', path);
 			});
 		}
+	});
+
+	describe('of an add-on of kubeadm', () => {
+		const system = '/api/v1/namespaces/kube-system';
+		const coreDns = '/apis/apps/v1/namespaces/kube-system/deployments/coredns';
+		const account = `${system}/serviceaccounts/coredns`;
+		let ownKubelet: ReturnType<typeof playKubelet>;
+
+		before(async () => {
+			const ClusterConfiguration = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n';
+			const config = { metadata: { name: 'kubeadm-config' }, data: { ClusterConfiguration } };
+			await server.request('POST', `${system}/configmaps`, config);
+			const selector = { app: 'coredns' };
+			const template = templateOf('coredns', {}, { nodeName: 'w-1', serviceAccountName: 'coredns' });
+			const spec = { selector: { matchLabels: selector }, template };
+			await server.request('POST', dirname(coreDns), { metadata: { name: 'coredns' }, spec });
+			const service = { metadata: { name: 'kube-dns' }, spec: { selector, ports: [{ port: 53, targetPort: 8080 }] } };
+			await server.request('POST', `${system}/services`, service);
+			ownKubelet = playKubelet(server, 'kube-system');
+		});
+		after(async () => {
+			await ownKubelet?.stop();
+			await server.request('DELETE', coreDns);
+		});
+
+		it('creates its account, makes its controller try again, and takes both back', async () => {
+			const prepared = await (await propose('coredns')).prepare();
+			const steps = prepared.trials[0]?.steps ?? [];
+			assert.deepEqual(
+				steps.map(({ title }) => title),
+				[
+					'Create ServiceAccount kube-system/coredns as kubeadm does',
+					'Annotate Deployment kube-system/coredns, so that its controller tries again now',
+				],
+			);
+			assert.deepEqual(prepared.notes, []);
+			const isRetried = async () => 'retried-at' in (await read(coreDns)).metadata.annotations;
+			for (const step of steps) await complete(step);
+			await until(async () => (await read(coreDns)).status.availableReplicas === 1);
+			assert.equal(await isRetried(), true);
+			for (const step of steps.toReversed()) await complete(putBackOf(step));
+			await assert.rejects(read(account), /404/);
+			assert.equal(await isRetried(), false);
+			for (const step of steps) await shell(step.command);
+			assert.equal(await isRetried(), true);
+			assert.match((await execute(putBackOf(steps[0]))).reported ?? '', /changed meanwhile/);
+			await read(account);
+		});
+
+		it('scales it up again, and waits for its pods', async () => {
+			await patch(coreDns, { spec: { replicas: 0 } });
+			const [step] = (await (await propose('coredns')).prepare()).trials[0]?.steps ?? [];
+			await complete(step);
+			assert.equal((await read(coreDns)).status.availableReplicas, 2);
+			await complete(putBackOf(step));
+			assert.equal((await read(coreDns)).spec.replicas, 0);
+		});
 	});
 
 	describe('of a system role', () => {

@@ -22,8 +22,7 @@ import {
 } from '../../kubernetes/analysis/roles/role-repair.ts';
 import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
 import { deploymentsWithoutPods, isUnobserved } from '../../kubernetes/analysis/workloads/silent-workloads.ts';
-import { retryCreation } from '../../kubernetes/steps/object-steps.ts';
-import { objectChangeStep, withoutChanges } from '../../kubernetes/steps/change-steps.ts';
+import { objectChangeStep, withoutChanges, withRetry } from '../../kubernetes/steps/change-steps.ts';
 import { listRoleSteps } from '../../kubernetes/steps/role-steps.ts';
 import { covers, textOf, type KubeObject } from '../../model/kubernetes.ts';
 
@@ -34,7 +33,6 @@ interface UndoneWork {
 	readonly resource: string;
 	readonly idle: readonly KubeObject[];
 	readonly effect: string;
-	readonly retry: readonly Step[];
 }
 
 /** The controller manager runs, but Deployments get no pods, or Services with ready pods get no endpoints. */
@@ -51,7 +49,7 @@ export default cause({
 		if (!work) {
 			return;
 		}
-		const { kind, idle, effect, retry } = work;
+		const { kind, idle, effect } = work;
 		const { findings: explains, links } = dependentsOf(facts, findings, idle);
 		const controller = kind.toLowerCase();
 		const lost = findLostPermission(work, facts);
@@ -70,7 +68,7 @@ export default cause({
 				? t('the {0} controller has lost its permissions: {1}', kind, lost.reason)
 				: t('the {0} controller of kube-controller-manager does not create them', kind),
 			evidence: sign ? [sign.message, ...links] : links,
-			action: lost ? [...lost.steps, ...retry] : [inspect],
+			action: lost ? withRetry(lost.steps, facts, idle.map(namedOf), facts.now) : [inspect],
 			impact: 'workloads',
 			layer: 'controllers',
 			isFallback: !lost,
@@ -119,7 +117,6 @@ function findMissingPods(facts: Partial<Facts> & Pick<Facts, 'now'>): UndoneWork
 			: { kind: 'ReplicaSet', resource: 'pods' }),
 		idle,
 		effect: t('Pods of {0} are missing', workloadsInWords(idle.map(namedOf))),
-		retry: retryCreation(idle.map(namedOf), facts.now),
 	};
 }
 
@@ -153,7 +150,6 @@ function findMissingEndpoints(
 		resource: 'endpointslices',
 		idle,
 		effect: t('The endpoints of {0} are missing', workloadsInWords(idle.map(namedOf))),
-		retry: [],
 	};
 }
 

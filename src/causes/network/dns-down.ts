@@ -16,7 +16,7 @@ export default cause({
 	title: 'Cluster DNS does not work',
 	isProved: true,
 	needs: ['deployments', 'daemonSets', 'pods', 'now'],
-	uses: [...dependencyFacts, 'podLogs'],
+	uses: [...dependencyFacts, 'podLogs', 'kubeadmConfig'],
 	acceptsPartial: true,
 	explains: dependentChecks,
 	*find(facts, findings) {

@@ -51,7 +51,7 @@ export default cause({
 	id: 'kubernetes/pod-network-down',
 	title: 'Pod network does not work',
 	needs: ['pods', 'nodes', 'now'],
-	uses: [...dependencyFacts, 'podLogs', 'hosts'],
+	uses: [...dependencyFacts, 'podLogs', 'hosts', 'kubeadmConfig'],
 	acceptsPartial: true,
 	explains: dependentChecks,
 	*find(facts, findings) {

@@ -19,6 +19,7 @@ import { findMissingSecrets, withoutOtherContainers } from '../../kubernetes/ana
 import { controllerOf } from '../../kubernetes/analysis/owners.ts';
 import { listBadRollouts, type BadRollout } from '../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { eventsOf } from '../../kubernetes/events/events.ts';
+import { correctAddOnImage, type AddOnFacts } from '../../kubernetes/steps/add-on-steps.ts';
 import { pullSteps, type PullGroup } from '../../kubernetes/steps/image-pull-steps.ts';
 import { maxJoined } from '../../kubernetes/steps/object-steps.ts';
 import { describeRollout, listImageAnchors, rollBackFirst } from '../../kubernetes/steps/rollout-steps.ts';
@@ -30,7 +31,7 @@ export default cause({
 	id: 'kubernetes/image-pull-fails',
 	title: 'Image cannot be pulled',
 	needs: ['pods'],
-	uses: [...dependencyFacts, 'secrets', 'replicaSets'],
+	uses: [...dependencyFacts, 'secrets', 'replicaSets', 'kubeadmConfig'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, ...nodeSymptoms, 'kubernetes/reference-missing'],
 	*find(facts, findings) {
@@ -48,12 +49,13 @@ export default cause({
 			const explanation = explain(group, facts, running, installationOf(facts));
 			const pods = group.pulls.flatMap(({ pod, container }) => (container ? [pod] : []));
 			const rollouts = listBadRollouts(facts, pods, /^image/).slice(0, maxJoined);
+			const correction = rollouts.length > 0 ? undefined : findCorrection(facts, group);
 			yield {
 				...explanation,
 				effect: effectOf(group, follow.workloads, facts),
 				evidence: [...rollouts.flatMap(describeRollout), ...explanation.evidence, ...follow.links],
 				anchors: rollouts.flatMap(listImageAnchors),
-				action: withRollBacks(explanation.action, rollouts, group),
+				action: correction ? [correction] : withRollBacks(explanation.action, rollouts, group),
 				explains: [...withoutOtherContainers(follow.findings, group), ...findMissingSecrets(findings, group, facts)],
 			};
 		}
@@ -78,6 +80,11 @@ export default cause({
 		}
 	},
 });
+
+/** Other images of the group need the usual steps. */
+function findCorrection(facts: AddOnFacts, { pulls: [first, ...others] }: PullGroup): Step | undefined {
+	return others.every(({ image }) => image === first.image) ? correctAddOnImage(facts, first.pod) : undefined;
+}
 
 /** After a rollback, no pod waits for the image, so only the remedy for the new revision is left. */
 function withRollBacks(steps: readonly Step[], rollouts: readonly BadRollout[], { pulls }: PullGroup): readonly Step[] {

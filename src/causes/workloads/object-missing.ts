@@ -16,7 +16,9 @@ import { keyOf, type Lists, type Named } from '../../kubernetes/analysis/lookup.
 import { refusalsOf } from '../../kubernetes/analysis/workloads/refusals.ts';
 import { inNamespace } from '../../kubernetes/analysis/selectors.ts';
 import { stallsOf } from '../../kubernetes/analysis/workloads/stalls.ts';
-import { retryCreation, shortName } from '../../kubernetes/steps/object-steps.ts';
+import { restoreAccount } from '../../kubernetes/steps/add-on-steps.ts';
+import { withRetry } from '../../kubernetes/steps/change-steps.ts';
+import { shortName } from '../../kubernetes/steps/object-steps.ts';
 import configurationMissing from '../../kubernetes/checks/workloads/configuration-missing.ts';
 import referenceMissing from '../../kubernetes/checks/workloads/reference-missing.ts';
 
@@ -54,7 +56,7 @@ export default cause({
 	title: 'An object that pods need does not exist',
 	isProved: true,
 	needs: ['now'],
-	uses: [...dependencyFacts, ...kinds.map(({ list }) => list), 'resourceQuotas'],
+	uses: [...dependencyFacts, ...kinds.map(({ list }) => list), 'resourceQuotas', 'kubeadmConfig'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, ...referenceChecks.map(({ id }) => id)],
 	*find(facts, findings) {
@@ -98,7 +100,7 @@ export default cause({
 					...describeQuotas(facts, first.missing),
 					...links,
 				],
-				action: [restore(first.missing), ...retryCreation(refused, facts.now)],
+				action: withRetry([restoreAccount(facts, first.missing) ?? restore(first.missing)], facts, refused, facts.now),
 				impact: 'workloads',
 				layer: 'workloads',
 				...(anchors[0] && { anchor: anchors[0] }),

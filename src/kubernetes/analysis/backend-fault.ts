@@ -16,11 +16,12 @@ import {
 } from '../../model/kubernetes.ts';
 import { backendOf, isScaledToZero, isStarting, podFailureOf, refusalOf } from './backends.ts';
 import { servedServicesOf } from './dependency-graph.ts';
-import { keyOf, lookUp, type Lists } from './lookup.ts';
+import { keyOf, lookUp } from './lookup.ts';
 import { fieldAnchor } from './problem.ts';
 import { isPodReady } from './recovery.ts';
 import { serviceOf } from './webhooks.ts';
 import { findBadRollout } from './workloads/bad-rollout.ts';
+import { correctAddOnImage, restoreDnsReplicas, type AddOnFacts } from '../steps/add-on-steps.ts';
 import { onObject, repairPod, scaleUp, shortName } from '../steps/object-steps.ts';
 import { describeRollout, rollBackFirst } from '../steps/rollout-steps.ts';
 
@@ -37,7 +38,7 @@ export interface BackendFault {
 	readonly isStarting?: boolean | undefined;
 }
 
-type ObjectFacts = Lists & { readonly now: number };
+type ObjectFacts = AddOnFacts & { readonly now: number };
 
 /** Undefined if the Service of this `clientConfig` has a ready endpoint at its port, or if there is only a URL. */
 export function serviceFaultOf(facts: ObjectFacts, config: Json | undefined): BackendFault | undefined {
@@ -112,13 +113,15 @@ export function podsFaultOf(
 		const name = shortName(first.pod);
 		// Without a log, the pod has not failed by itself.
 		const rollout = first.log && findBadRollout(facts, first.pod);
+		const correction = correctAddOnImage(facts, first.pod);
+		const repair = correction ? [correction] : repairPod(facts, first.pod, first);
 		return {
 			reason: t('its pod {0} {1}', name, first.words),
 			evidence: [
 				...(first.detail ? [t('Pod {0}: {1}', name, first.detail)] : []),
 				...(rollout ? describeRollout(rollout) : []),
 			],
-			steps: rollout ? rollBackFirst([rollout], []) : repairPod(facts, first.pod, first),
+			steps: rollout ? rollBackFirst([rollout], []) : repair,
 			broken: own.map(({ pod }) => pod),
 			isStarting: failures.every(({ pod }) => isStarting(pod, facts.now)),
 		};
@@ -132,7 +135,7 @@ export function podsFaultOf(
 		return {
 			reason: t('its {0} {1} is scaled to 0', kind, name),
 			evidence: [],
-			steps: [scaleUp(workload)],
+			steps: [restoreDnsReplicas(facts, workload) ?? scaleUp(workload)],
 			broken: [workload],
 			anchor: fieldAnchor(workload, 'spec', 'replicas'),
 		};

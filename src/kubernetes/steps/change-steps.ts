@@ -3,8 +3,10 @@ import { allNamesOf, namesOf } from '../../base/name-list.ts';
 import { kubectl, type Call, type ManualStep, type Step } from '../../model/action.ts';
 import type { FieldValue, ObjectChange, RoleRule, RoleSubject } from '../../model/changes/object-change.ts';
 import type { YamlPath } from '../../model/finding.ts';
+import { referenceOf } from '../../model/kubernetes.ts';
+import { lookUp, type Lists, type Named } from '../analysis/lookup.ts';
 import { kindAndName } from '../analysis/managers/manager-words.ts';
-import { onObject } from './object-steps.ts';
+import { maxJoined, onObject, retryAnnotation, retryCreation, scopeOf } from './object-steps.ts';
 
 /** The only way to make a step that changes an object. */
 export function objectChangeStep(change: ObjectChange): Step {
@@ -16,6 +18,17 @@ export function objectChangeStep(change: ObjectChange): Step {
 		calls: listChangeCalls(change),
 		changes: [change],
 	};
+}
+
+/** A repair, and then the retry for the workloads that waited for it. A plan that makes the repair also retries the first few. */
+export function withRetry(repair: readonly Step[], lists: Lists, workloads: readonly Named[], now: number): Step[] {
+	const at = new Date(now).toISOString();
+	const changes = workloads.slice(0, maxJoined).flatMap((named): ObjectChange[] => {
+		const workload = /^(?:Deployment|DaemonSet)$/.test(named.kind) ? lookUp(lists, named) : undefined;
+		return workload ? [{ kind: 'retry', object: referenceOf(workload), uid: workload.metadata.uid, at }] : [];
+	});
+	const isPlanned = changes.length > 0 && repair.every(step => step.changes);
+	return [...repair, ...retryCreation(workloads, now).map(step => (isPlanned ? { ...step, changes } : step))];
 }
 
 /** The same words and commands, for a person who has to decide first. */
@@ -52,6 +65,10 @@ export function describeObjectChange(change: ObjectChange): string {
 			return t('Create {0} with its default rules', name);
 		case 'create-binding':
 			return t('Create {0} for {1}', name, kindAndName(change.subject));
+		case 'create-account':
+			return t('Create {0} as kubeadm does', name);
+		case 'retry':
+			return t('Annotate {0}, so that its controller tries again now', name);
 	}
 }
 
@@ -118,6 +135,10 @@ export function listChangeCalls(change: ObjectChange): Call[] {
 			const subject = kind === 'ServiceAccount' ? `--serviceaccount=${namespace}:${name}` : `--user=${name}`;
 			return [kubectl('create', 'clusterrolebinding', object.name, `--clusterrole=${change.role}`, subject)];
 		}
+		case 'create-account':
+			return [kubectl(...scopeOf(object.namespace), 'create', 'serviceaccount', object.name)];
+		case 'retry':
+			return [onObject(['annotate', '--overwrite'], object, `${retryAnnotation}=${change.at}`)];
 	}
 }
 
@@ -127,7 +148,10 @@ export function listUndoCalls(change: ObjectChange): Call[] {
 			return [onObject(['rollout', 'undo'], change.object)];
 		case 'create-role':
 		case 'create-binding':
+		case 'create-account':
 			return [onObject('delete', change.object)];
+		case 'retry':
+			return [onObject('annotate', change.object, `${retryAnnotation}-`)];
 		default:
 			return [replaceFields(change, true)];
 	}

@@ -66,7 +66,7 @@ export function joinSteps<S extends Step>(steps: readonly S[]): S[] {
 /** More would make the commands longer than the rest of the report. */
 const maxRetried = 20;
 
-export const retryAnnotation = 'retried-at=';
+export const retryAnnotation = 'retried-at';
 
 /** A controller doubles its pause after each rejected pod, up to 1,000 s. Any change of its object ends the pause. */
 export function retryCreation(workloads: readonly Named[], now: number): Step[] {
@@ -80,7 +80,7 @@ export function retryCreation(workloads: readonly Named[], now: number): Step[] 
 			'annotate',
 			'--overwrite',
 			...own.map(({ kind, name }) => `${kind.toLowerCase()}/${name}`),
-			`${retryAnnotation}${new Date(now).toISOString()}`,
+			`${retryAnnotation}=${new Date(now).toISOString()}`,
 		),
 	);
 	const text = t('Controllers try again within 17 minutes. A new annotation makes them try now, and restarts no pod.');

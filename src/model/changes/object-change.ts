@@ -47,6 +47,10 @@ const rollBack = v.object({
 	revision: v.exactOptional(number),
 });
 
+/** An annotation with the time `at`, which ends the pause of the controller of a workload. */
+export type Retry = Infer<typeof retry>;
+const retry = v.object({ kind: v.literal('retry'), ...existing, at: text });
+
 /** A change to an object of Kubernetes. */
 export type ObjectChange = Infer<typeof objectChangeShape>;
 export const objectChangeShape = v.variant('kind', [
@@ -66,4 +70,6 @@ export const objectChangeShape = v.variant('kind', [
 	}),
 	v.object({ kind: v.literal('create-role'), object, rules: v.array(roleRuleShape) }),
 	v.object({ kind: v.literal('create-binding'), object, role: text, subject: roleSubjectShape }),
+	v.object({ kind: v.literal('create-account'), object }),
+	retry,
 ]);

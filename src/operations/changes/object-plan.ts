@@ -41,14 +41,15 @@ export function planObjectChanges(tried: readonly TriedChange[], route: ApiRoute
 		: [];
 	return {
 		trials: [{ steps: tried.map((each, index) => planStep(each, index, route)), keep: [] }],
-		diffs: tried.map(compare),
+		diffs: tried.filter(({ change }) => change.kind !== 'retry').map(compare),
 		notes: [...tried.flatMap(listNotes), ...origin],
 	};
 }
 
 function planStep({ change, after }: TriedChange, index: number, route: ApiRoute): Step {
 	const base = { kind: 'object', route, change } as const;
-	const waitMs = findWait(after);
+	// Its pods can have a fault of their own, which is no reason to take the repair back.
+	const waitMs = change.kind === 'retry' ? undefined : findWait(after);
 	return {
 		id: `object-${index + 1}`,
 		title: describeObjectChange(change),
@@ -102,11 +103,11 @@ function compare({ change, before, after }: TriedChange): FileDiff {
 
 function listNotes({ change, before, after }: TriedChange): string[] {
 	const name = kindAndName(change.object);
-	if (fieldOf(after, 'spec', 'template') === undefined) {
-		return [];
-	}
 	const differ = (a: KubeObject | undefined, b: KubeObject | undefined): string[] =>
 		listDifferences(fieldOf(a, 'spec', 'template'), fieldOf(b, 'spec', 'template')).map(formatPath);
+	if (differ(before, after).length === 0) {
+		return [];
+	}
 	const shown = differ(hideValues(before), hideValues(after));
 	const hidden = differ(before, after).filter(path => !shown.includes(path));
 	return [

@@ -14,7 +14,8 @@ import { isProtectedRole } from '../../../kubernetes/analysis/roles/role-repair.
 import { listDifferences, templateOfRevision } from '../../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { ApiError } from '../../../kubernetes/client/api-client.ts';
 import { listChangedFields, pointerOf, type FieldChange } from '../../../kubernetes/steps/change-steps.ts';
-import type { ObjectChange, RollBack } from '../../../model/changes/object-change.ts';
+import { retryAnnotation } from '../../../kubernetes/steps/object-steps.ts';
+import type { ObjectChange, Retry, RollBack } from '../../../model/changes/object-change.ts';
 import type { YamlPath } from '../../../model/finding.ts';
 import {
 	fieldOf,
@@ -45,7 +46,7 @@ interface Field {
 	readonly to: Json;
 }
 
-type Creation = Extract<ObjectChange, { kind: 'create-role' | 'create-binding' }>;
+type Creation = Extract<ObjectChange, { kind: 'create-role' | 'create-binding' | 'create-account' }>;
 
 /**
  * Reads the object, and returns what makes the change or takes it back; undefined if the object is already so. Throws
@@ -57,11 +58,17 @@ export async function findWrite(
 	live: LiveObjects,
 ): Promise<ObjectWrite | undefined> {
 	const before = await live.read(change.object);
-	if (change.kind === 'create-role' || change.kind === 'create-binding') {
+	if (change.kind === 'create-role' || change.kind === 'create-binding' || change.kind === 'create-account') {
 		return isUndo ? findDeletion(change, before) : findCreation(change, before);
+	}
+	if (change.kind === 'retry' && isUndo) {
+		return before && findRetry(change, isUndo, before);
 	}
 	if (!before || before.metadata.uid !== change.uid || before.metadata.deletionTimestamp !== undefined) {
 		throw new ExpectedError(t('{0} was deleted or replaced meanwhile.', kindAndName(change.object)));
+	}
+	if (change.kind === 'retry') {
+		return findRetry(change, isUndo, before);
 	}
 	const fields =
 		change.kind === 'roll-back' ? await readTemplates(change, isUndo, live) : listChangedFields(change, isUndo);
@@ -77,11 +84,26 @@ export async function findWrite(
 	if (!isUndo && change.kind === 'roll-back') {
 		await refuseEndedRollout(change, before, live);
 	}
-	const operations = [
-		{ op: 'replace', path: '/metadata/resourceVersion', value: textOf(before, 'metadata', 'resourceVersion') },
-		...fields.map(({ path, to }) => ({ op: 'add', path: pointerOf(path), value: to })),
-	];
-	return { how: 'json-patch', body: exactJsonText(operations), before, sets: fields };
+	const operations = fields.map(({ path, to }) => ({ op: 'add', path: pointerOf(path), value: to }));
+	return patchOf(before, operations, fields);
+}
+
+function patchOf(before: KubeObject, operations: readonly Json[], sets: ObjectWrite['sets']): ObjectWrite {
+	const version = textOf(before, 'metadata', 'resourceVersion') ?? '';
+	const body = exactJsonText([{ op: 'replace', path: '/metadata/resourceVersion', value: version }, ...operations]);
+	return { how: 'json-patch', body, before, sets };
+}
+
+/** It need not last, so a manager is no obstacle. */
+function findRetry({ at }: Retry, isUndo: boolean, before: KubeObject): ObjectWrite | undefined {
+	const path = ['metadata', 'annotations', retryAnnotation];
+	const isSet = hasValue(before, path, at);
+	if (isUndo) {
+		return isSet ? patchOf(before, [{ op: 'remove', path: pointerOf(path) }], []) : undefined;
+	}
+	const parent = before.metadata.annotations ? [] : [{ op: 'add', path: '/metadata/annotations', value: {} }];
+	const operations = [...parent, { op: 'add', path: pointerOf(path), value: at }];
+	return isSet ? undefined : patchOf(before, operations, [{ path, to: at }]);
 }
 
 /** The API server returns no value, or null, for an empty list. */
@@ -112,6 +134,10 @@ function refuseObstacles(object: KubeObject): void {
 }
 
 function contentOf(change: Creation): Record<string, Json> {
+	if (change.kind === 'create-account') {
+		// The default. Without any field, the API server would not record who has created the account.
+		return { automountServiceAccountToken: true };
+	}
 	return change.kind === 'create-role'
 		? { rules: change.rules }
 		: {
@@ -125,10 +151,10 @@ function listContent(change: Creation): ObjectWrite['sets'] {
 }
 
 function findCreation(change: Creation, before: KubeObject | undefined): ObjectWrite | undefined {
-	const { apiVersion, kind, name } = change.object;
+	const { apiVersion, kind, name, namespace } = change.object;
 	const sets = listContent(change);
 	if (!before) {
-		const body = JSON.stringify({ apiVersion, kind, metadata: { name }, ...contentOf(change) });
+		const body = JSON.stringify({ apiVersion, kind, metadata: { name, namespace }, ...contentOf(change) });
 		return { how: 'create', body, before, sets };
 	}
 	if (!sets.every(({ path, to }) => hasValue(before, path, to))) {

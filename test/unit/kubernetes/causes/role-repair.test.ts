@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { findRoleRepair } from '../../../../src/kubernetes/analysis/roles/role-repair.ts';
 import { listLacking } from '../../../../src/kubernetes/analysis/roles/rules.ts';
 import { listSystemBindings, listSystemRules } from '../../../../src/kubernetes/analysis/roles/system-roles.ts';
+import { readDenial } from '../../../../src/logs/denial.ts';
 import { findChanges } from '../../../../src/model/changes/find-changes.ts';
 import { judgeRecorded } from '../../../support/judged-drills.ts';
 
@@ -57,6 +58,21 @@ describe('The repair of a system role', () => {
 			);
 		});
 	}
+
+	it('also ends the pause of the controller, which would outlast the repair', () => {
+		assert.deepEqual(kindsOf(undefined, 'kubeadm-2-013/ssh'), ['create-binding', 'retry']);
+	});
+
+	it('finds the role that allows the request, if a component has two', () => {
+		const { facts } = judgeRecorded('kubeadm-4-009/ssh');
+		remove(facts.clusterRoleBindings, 'system:volume-scheduler');
+		const line = 'User "system:kube-scheduler" cannot list resource "storageclasses" in API group "storage.k8s.io"';
+		const denial = readDenial(line, 'kube-scheduler') ?? assert.fail('No denial.');
+		assert.deepEqual(
+			findRoleRepair(denial, facts)?.changes.map(({ kind, object }) => [kind, object.name]),
+			[['create-binding', denial.role]],
+		);
+	});
 
 	it('names the manager of the role instead', () => {
 		const [step] = stepsOf(
