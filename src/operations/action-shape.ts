@@ -54,7 +54,12 @@ export const actionShape = v.variant('kind', [
 	objectActionShape,
 	nodeActionShape,
 	diagnoseActionShape,
-	v.object({ kind: v.literal('manual'), instructions: texts }),
+	v.object({
+		kind: v.literal('manual'),
+		instructions: texts,
+		/** The name or address of the host that runs the command of the step, if it is known. */
+		host: v.exactOptional(text),
+	}),
 ]);
 
 export type EtcdCondition = Infer<typeof etcdCondition>;

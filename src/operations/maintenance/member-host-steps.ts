@@ -27,11 +27,13 @@ export function moveDataAsideStep(state: ClusterState, member: MemberState): Ste
 		installation.kind === 'unit'
 			? `! ${shellCommand(['systemctl', 'is-active', '--quiet', installation.unit])} &&`
 			: 'test ! -e /etc/kubernetes/manifests/etcd.yaml &&';
+	const { address: host } = targetOf(state, member);
 	return {
 		id: 'empty',
 		title: t('Stop the old member and move its data aside'),
 		action: {
 			kind: 'manual',
+			...(host !== undefined && installation.kind !== 'statefulSet' && { host }),
 			instructions: [
 				...stopping,
 				t('In its data directory, move the member folder aside. Do not delete it.') +

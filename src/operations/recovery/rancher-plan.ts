@@ -239,6 +239,7 @@ export function sqlitePlan(
 		keptOn(server, order.id),
 	];
 	const place = byHand(
+		name,
 		`replace-${name}`,
 		t('Replace the data of {0} with the restored data', name),
 		[

@@ -7,10 +7,17 @@ import type { Step } from '../plan.ts';
 import type { Server } from './rancher-server.ts';
 import type { RestorableFile } from './restore-plan.ts';
 
-/** Each line of `commands` runs only if the one before has succeeded. */
-export function byHand(id: string, title: string, commands: readonly string[], instructions: readonly string[]): Step {
+/** Each line of `commands` runs only if the one before has succeeded. `host` is undefined for this machine. */
+export function byHand(
+	host: string | undefined,
+	id: string,
+	title: string,
+	commands: readonly string[],
+	instructions: readonly string[],
+): Step {
 	const command = commands.join(' &&\n');
-	return { id, title, action: { kind: 'manual', instructions }, command, canRepeat: true, timeoutMs: 60_000 };
+	const action = { kind: 'manual', instructions, ...(host !== undefined && { host }) } as const;
+	return { id, title, action, command, canRepeat: true, timeoutMs: 60_000 };
 }
 
 export function words(...argv: readonly string[]): string {

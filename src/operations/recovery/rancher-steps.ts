@@ -27,6 +27,7 @@ export function credentialsOf({ dataDir }: Server): string[] {
 /** The file stays on the server, also if its settings name a bucket that is not reachable. */
 export function saveStep({ name, program, dataDir }: Server): Step {
 	return byHand(
+		name,
 		`save-${name}`,
 		t('Save a snapshot of the present state on {0}', name),
 		[
@@ -39,7 +40,7 @@ export function saveStep({ name, program, dataDir }: Server): Step {
 
 export function stopStep(server: Server): Step {
 	const { name, program } = server;
-	return byHand(`stop-${name}`, t('Stop {0} on {1}', program, name), stopCommands(server), [
+	return byHand(name, `stop-${name}`, t('Stop {0} on {1}', program, name), stopCommands(server), [
 		program === 'rke2'
 			? t(
 					'etcd and the API server continue after the service stops. The script ends them, and all other pods of the node.',
@@ -51,6 +52,7 @@ export function stopStep(server: Server): Step {
 export function startStep({ name, program, unit }: Server, waits: boolean): Step {
 	const start = words('systemctl', 'start', ...(waits ? [] : ['--no-block']), unit);
 	return byHand(
+		name,
 		`start-${name}`,
 		t('Start {0} on {1}', program, name),
 		[start],
@@ -69,6 +71,7 @@ export function bringStep(server: Server, file: RestorableFile, planId: string):
 	const addChecksum = file.hasTrailer || file.sqlite ? [] : [`printf "${bytes}" >>${words(target)}`];
 	const { wal } = file.sqlite ?? {};
 	return byHand(
+		undefined,
 		`bring-${server.name}`,
 		t('Copy the snapshot to {0}', server.name),
 		[send(server, file, target, addChecksum), ...(wal ? [send(server, wal, `${target}-wal`)] : [])],
@@ -93,6 +96,7 @@ export function resetStep(server: Server, planId: string, restores: boolean): St
 	const flags = [serverFlag(server, ''), '--cluster-reset', ...restore, ...toJournal];
 	const done = 'The reset is complete.';
 	return byHand(
+		name,
 		`reset-${name}`,
 		t('Reset the cluster on {0}', name),
 		[
@@ -139,6 +143,7 @@ export function rejoinStep(server: Server, url: string, planId: string, restored
 	const old = [`${dataDir}/server/db/etcd`, ...(restored?.isForeign ? credentialsOf(server) : [])];
 	const password = passwordCommand(tokenFileOf(server) ?? storedTokenFile(server));
 	return byHand(
+		name,
 		`rejoin-${name}`,
 		t('Rejoin {0} to the cluster', name),
 		[

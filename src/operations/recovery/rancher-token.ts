@@ -74,6 +74,7 @@ function copyStep(from: Server, to: Server, file: string): Step {
 	// A login can print more than the output of its command.
 	const read = `${words(...overSsh(from, words('cat', storedTokenFile(from))))} | grep -o 'K10[0-9a-f]*::.*'`;
 	return byHand(
+		undefined,
 		`copy-token-${to.name}`,
 		t('Copy the server token from {0} to {1}', from.name, to.name),
 		[`${read} | ${words(...overSsh(to, receive(file)))}`],
@@ -84,6 +85,7 @@ function copyStep(from: Server, to: Server, file: string): Step {
 function compareStep({ name }: Server, file: string, hashes: readonly string[]): Step {
 	const compare = `${hashCommand(file)} | ${words('grep', '-x', ...hashes.flatMap(hash => ['-e', hash]))}`;
 	return byHand(
+		name,
 		`token-${name}`,
 		t('Check the server token on {0}', name),
 		[words('test', '-s', file), ...(hashes.length > 0 ? [compare] : []), `echo ${words('The token is in place.')}`],

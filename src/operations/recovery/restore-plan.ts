@@ -225,6 +225,7 @@ function restoreByHandStep(host: ActHost, file: RestorableFile, planId: string, 
 		title: t('Restore the snapshot on {0}', host.name),
 		action: {
 			kind: 'manual',
+			host: host.name,
 			instructions: [
 				t(
 					'No host has an etcdutl (or etcdctl, before etcd 3.6) that matches its etcd minor version, or ctr with the etcd image. Install one of them, or restore by hand:',

@@ -6,6 +6,7 @@ import { runbook } from '../../operations/runbook.ts';
 import type { App } from '../app.ts';
 import { showBehindPrompt } from '../documents/show.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
+import { listTerminalButtons } from '../terminal/plan-terminal.ts';
 import type { Button } from './plan-buttons.ts';
 import type { PlanPart } from './plan-part.ts';
 
@@ -21,6 +22,7 @@ export function planHost(app: App, part: PlanPart, confirmation: Confirmation): 
 	const abort = new AbortController();
 	let status = '';
 	let shown: string | undefined;
+	let plan: Plan | undefined;
 	const showStatus = (buttons?: readonly Button[]) => {
 		const sentences = abort.signal.aborted ? [status, t('Stopping after this step.')] : [status];
 		part.show({ stage: 'running', sentences }, buttons);
@@ -36,6 +38,7 @@ export function planHost(app: App, part: PlanPart, confirmation: Confirmation): 
 		signal: abort.signal,
 		show: text => void (shown = text),
 		approve: async request => {
+			plan = request.plan;
 			const approval = await approve(part, request, confirmation, runbookButton(app, request.plan, shown));
 			if (approval.approved) {
 				status = t('Starting…');
@@ -54,14 +57,19 @@ export function planHost(app: App, part: PlanPart, confirmation: Confirmation): 
 			// The reason for a stop is shown above the steps.
 			part.showStep(step.id, state === 'failed' || state === 'cancelled' ? { state } : { state, detail });
 		},
-		byHand: async ({ command }, instructions) => {
+		byHand: async (step, instructions) => {
+			const terminal = await listTerminalButtons(app, part.key, plan, step);
 			if (abort.signal.aborted) {
 				return false;
 			}
-			const answer = part.ask({ stage: 'running', sentences: [status, ...instructions], command }, [
-				{ label: t('Mark as Done'), value: true, isMain: true },
-				{ label: t('Cancel'), value: false },
-			]);
+			const answer = part.ask(
+				{ stage: 'running', sentences: [status, ...instructions], command: step.command },
+				[
+					{ label: t('Mark as Done'), value: true, isMain: true },
+					{ label: t('Cancel'), value: false },
+				],
+				terminal,
+			);
 			void part.notifyIfHidden();
 			const isDone = (await answer) ?? false;
 			showStatus([cancel]);
