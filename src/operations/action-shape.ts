@@ -24,6 +24,8 @@ export const sshActionShape = v.object({
 	...ssh,
 	/** A local file to use as standard input. If it is packed, the host gets its content. */
 	file: v.exactOptional(text),
+	/** A new local file for the output, which must be a complete snapshot. */
+	into: v.exactOptional(text),
 });
 
 export type FileAction = Infer<typeof fileAction>;

@@ -1,5 +1,6 @@
 import type { Alarm, Member, Status } from '../model/facts.ts';
 import { nodeOfMember } from '../model/members.ts';
+import type { SshHost } from '../net/ssh/ssh-host.ts';
 import type { Installation } from '../procedures/installation.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { forFrontEnd } from '../base/front-end.ts';
@@ -37,7 +38,12 @@ export interface ClusterState {
 	/** The API server may not reach a new member. */
 	readonly isThroughApiServer?: true;
 	/** Set if the members are reached with etcdctl in their pods. */
-	readonly exec?: { readonly context: string; readonly pods: readonly MemberPod[] };
+	readonly exec?: {
+		readonly context: string;
+		readonly pods: readonly MemberPod[];
+		/** Why some of the user's hosts cannot be used. */
+		readonly sshProblems?: readonly string[];
+	};
 }
 
 export interface MemberPod {
@@ -51,6 +57,8 @@ export interface MemberPod {
 	readonly etcdctl: readonly string[];
 	/** Undefined unless the data directory is a writable folder of the node. */
 	readonly dataDir?: { readonly path: string; readonly hostPath: string } | undefined;
+	/** Set if the plan can log in to the node. */
+	readonly host?: SshHost | undefined;
 }
 
 export interface MemberState extends Member {

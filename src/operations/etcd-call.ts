@@ -49,6 +49,8 @@ export const etcdCallShape = v.variant('name', [
 		/** Saves a snapshot that stays on the node of the member's pod. */
 		name: v.literal('snapshot-on-node'),
 		...nodeFile,
+		/** The precondition of the step reads the free space on the node. */
+		isSpaceChecked: v.exactOptional(v.literal(true)),
 	}),
 	v.object({ name: v.literal('verify-on-node'), ...nodeFile }),
 	v.object({

@@ -118,6 +118,8 @@ export const planShape = v.object({
 	access: v.exactOptional(planAccess),
 	/** The kubeconfig context in whose etcd pods the plan runs etcdctl. No other plan starts a program in a pod. */
 	execContext: v.exactOptional(text),
+	/** The node from which it downloads the snapshot that etcdctl saves there. */
+	snapshotHost: v.exactOptional(sshHostShape),
 	/** The arguments of Quorum that create the plan again, without the options for access and consent. */
 	createdBy: v.exactOptional(texts),
 	/** Milliseconds since 1970. */

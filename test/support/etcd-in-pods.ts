@@ -13,6 +13,7 @@ export async function createEtcdPods(
 	kubelet: KubeletDouble,
 	etcd: Cluster,
 	kubeletPort = kubelet.port,
+	hostPathOf = (_dataDir: string) => hostDataDir,
 ): Promise<void> {
 	const { server: files, ca } = etcd.pki ?? assert.fail('The members need TLS.');
 	for (const { name, clientUrl, metricsUrl, dataDir, binaries } of etcd.members) {
@@ -24,7 +25,7 @@ export async function createEtcdPods(
 		const [node, pod] = controlPlaneOf(name, { kubeletPort, etcdFlags });
 		const volumeMounts = [{ name: 'etcd-data', mountPath: dataDir }];
 		const containers = [{ ...pod.spec.containers[0], volumeMounts }];
-		const volumes = [{ name: 'etcd-data', hostPath: { path: hostDataDir } }];
+		const volumes = [{ name: 'etcd-data', hostPath: { path: hostPathOf(dataDir) } }];
 		await server.createAll([node, { ...pod, spec: { ...pod.spec, containers, volumes } }]);
 		const ports = [clientUrl, metricsUrl].map(url => Number(new URL(url).port));
 		kubelet.pods.set(`etcd-${name}`, {

@@ -6,9 +6,10 @@ import { knownAlarms } from '../../operations/known-alarms.ts';
 import { withOperationFlags, withSourceFlag, type OperationFlags } from './flags.ts';
 import { refuseLocalFile } from './next-step.ts';
 import { operate, queryState } from './operate.ts';
+import { withSnapshotHostFlags, withSnapshotHosts, type SnapshotHostFlags } from './snapshot-hosts.ts';
 import { printLines } from '../print.ts';
 
-interface ResolveFlags extends OperationFlags {
+interface ResolveFlags extends OperationFlags, SnapshotHostFlags {
 	readonly quota?: number;
 	readonly manifests: readonly string[];
 	readonly output?: string;
@@ -27,7 +28,7 @@ export function alarmCommand(exit: (code: number) => void): Command {
 			const planKind = flags.alarm === 'CORRUPT' ? 'disarm-corrupt' : 'disarm';
 			exit(await operate(flags, state => disarmPlan(state, flags.alarm, member), planKind));
 		});
-	withSourceFlag(withOperationFlags(command.command('resolve')))
+	withSnapshotHostFlags(withSourceFlag(withOperationFlags(command.command('resolve'))))
 		.description(t('Resolve a NOSPACE alarm: snapshot, compact, defragment, raise the quota, disarm'))
 		.option('--quota <size>', t('new space quota, for example 8GiB (default: unchanged)'), bytes)
 		.option('--manifests <path>', t('file or folder with the configuration of the cluster; can be repeated'), list, [])
@@ -40,13 +41,15 @@ async function resolveNospace({ quota, manifests, output, ...flags }: ResolveFla
 	const { nospacePlan } = await import('../../operations/maintenance/alarms.ts');
 	const { newSnapshotPath, quotaPlacesIn } = await import('../../operations/run/maintenance.ts');
 	const placeOf = await quotaPlacesIn(manifests, AbortSignal.timeout(flags.timeout));
-	return operate(flags, state => {
-		refuseLocalFile(state, output);
-		return nospacePlan(state, {
+	return operate(flags, async found => {
+		const state = await withSnapshotHosts(found, flags);
+		const plan = nospacePlan(state, {
 			snapshotPath: output ?? newSnapshotPath(state),
 			placeOf,
 			...(quota !== undefined && { quotaBytes: quota }),
 		});
+		refuseLocalFile(state, plan, output);
+		return plan;
 	});
 }
 

@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { RoleRequired } from '../../connect/role-required.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { CertificateRequired } from '../../operations/in-pods.ts';
+import type { Plan } from '../../operations/plan.ts';
 
 /** Adds what the user can do if a plan lacks access to the etcd of a Kubernetes cluster. */
 export function withNextStep(error: unknown): never {
@@ -17,12 +18,12 @@ export function withNextStep(error: unknown): never {
 }
 
 /** A script that names a file must not succeed without it. */
-export function refuseLocalFile({ exec }: ClusterState, ...options: readonly unknown[]): void {
-	if (exec && options.some(option => option !== undefined)) {
-		throw new CertificateRequired(
-			t(
-				'etcdctl in the pod cannot save a snapshot on this machine. Without a file name and --keep, the plan saves it on the node.',
-			),
+export function refuseLocalFile({ exec }: ClusterState, plan: Plan, ...options: readonly unknown[]): void {
+	if (exec && !plan.snapshotHost && options.some(option => option !== undefined)) {
+		const reason = t(
+			'etcdctl in the pod cannot save a snapshot on this machine. Without a file name and --keep, the plan saves it on the node.',
 		);
+		const advice = t('To download it, name the control plane nodes with --ssh.');
+		throw new CertificateRequired([reason, advice, ...(exec.sshProblems ?? [])].join(' '));
 	}
 }

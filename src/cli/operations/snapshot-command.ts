@@ -12,12 +12,13 @@ import { isPlainFolder, usualBackup, type BackupOptions } from '../../operations
 import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { refuseLocalFile } from './next-step.ts';
 import { operate, operateOnHosts, resumeWith } from './operate.ts';
+import { withSnapshotHostFlags, withSnapshotHosts, type SnapshotHostFlags } from './snapshot-hosts.ts';
 import { hostsOptions, openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
 import { withWayForward } from './way-forward.ts';
 import { notify, print, printLines } from '../print.ts';
 import { terminalHost } from '../terminal.ts';
 
-interface SaveFlags extends OperationFlags {
+interface SaveFlags extends OperationFlags, SnapshotHostFlags {
 	readonly member?: string;
 	readonly output?: string;
 	readonly keep?: number;
@@ -27,7 +28,7 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 	const command = new Command('snapshot').description(t('Save, verify, list and restore snapshots of a cluster'));
 	// Options without a command then print the list of commands.
 	command.allowUnknownOption().on('command:*', ([word = '']: readonly string[]) => refuseUnknown(command, word));
-	withOperationFlags(command.command('save'))
+	withSnapshotHostFlags(withOperationFlags(command.command('save')))
 		.description(t('Save a snapshot, verify it and add it to the snapshot catalog'))
 		.argument('[file]', t('path of the snapshot file (default: a new file in your snapshot folder)'))
 		.option('--output <file>', t('same as the file argument'))
@@ -124,8 +125,8 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 	const { findSnapshotWarning, snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
 	const { newSnapshotPath, snapshotFolder } = await import('../../operations/run/maintenance.ts');
 	let warning: string | undefined;
-	const code = await operate(flags, state => {
-		refuseLocalFile(state, file, keep);
+	const code = await operate(flags, async found => {
+		const state = await withSnapshotHosts(found, flags);
 		const plan = snapshotPlan(state, {
 			// The plan can be resumed in another working directory.
 			path: resolve(file ?? newSnapshotPath(state)),
@@ -134,6 +135,7 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 				retention: { folder: file === undefined ? snapshotFolder(state) : dirname(resolve(file)), keep },
 			}),
 		});
+		refuseLocalFile(state, plan, file, keep);
 		warning = findSnapshotWarning(state, member, keep !== undefined);
 		return plan;
 	});

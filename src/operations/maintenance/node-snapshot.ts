@@ -1,4 +1,5 @@
 import { formatBytes, MiB } from '../../base/bytes.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { absolutePath, folderOf } from '../../base/host-paths.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
@@ -10,6 +11,7 @@ import type { EtcdCall } from '../etcd-call.ts';
 import { etcdctl } from '../etcdctl.ts';
 import { CertificateRequired, commandInPod, findPod } from '../in-pods.ts';
 import type { Plan, Step } from '../plan.ts';
+import { commandOn, downloadCommand, downloadId, downloadStep, removalStep, spaceOnHost } from './download-steps.ts';
 import { callMs } from './parts.ts';
 
 export type NodeFile = Omit<Extract<EtcdCall, { name: 'snapshot-on-node' }>, 'name'>;
@@ -49,30 +51,63 @@ export function nodeSnapshotNotes(state: ClusterState, member: LiveMember): stri
 	if (!state.exec) {
 		return [];
 	}
-	const { node, hostPath } = placeSnapshot(state, member).file;
+	const { pod, file } = placeSnapshot(state, member);
+	const { node, hostPath } = file;
+	if (pod.host) {
+		return [
+			t(
+				'The snapshot is saved on node {0} as {1}, and downloaded with SSH. It is deleted on the node only after the copy is verified.',
+				node,
+				hostPath,
+			),
+		];
+	}
+	const { sshProblems } = state.exec;
 	return [
 		t(
 			'The snapshot cannot be copied out of the pod. It stays on node {0} as {1}, on the disk of etcd, and contains all secrets.',
 			node,
 			hostPath,
 		),
+		sshProblems
+			? [t('None of the given hosts could be used as node {0}.', node), ...sshProblems].join(' ')
+			: forFrontEnd({
+					commandLine: t('To download it instead, add `--ssh {0}`.', node),
+					editor: t('To download it instead, first name the hosts of the cluster with Check the Nodes.'),
+				}),
 	];
 }
 
-export function nodeSnapshotSteps(state: ClusterState, member: LiveMember, timeoutMs: number): Step[] {
+/** Whether the snapshot of this member cannot come to this machine. */
+export function staysOnNode(state: ClusterState, { endpoint }: LiveMember): boolean {
+	return state.exec !== undefined && findPod(state, endpoint)?.host === undefined;
+}
+
+/** With SSH, the snapshot is downloaded to `path`, where `verify` checks it. */
+export function nodeSnapshotSteps(state: ClusterState, member: LiveMember, path: string, verify: Step): Step[] {
 	const { pod, file } = placeSnapshot(state, member);
+	const { timeoutMs } = verify;
 	const target = { kind: 'etcd', endpoint: member.endpoint, memberId: member.id } as const;
+	const save: Step = {
+		id: 'snapshot',
+		title: t('Save the database of {0}', nameOrId(member)),
+		action: { ...target, call: { name: 'snapshot-on-node', ...file, ...(pod.host && { isSpaceChecked: true }) } },
+		command: etcdctl(state, member.endpoint, 'snapshot', 'save', file.path),
+		undo: t('Delete {0} on node {1}.', file.hostPath, file.node),
+		canRepeat: true,
+		timeoutMs,
+	};
+	if (pod.host) {
+		return [
+			{ ...save, precheck: spaceOnHost(pod.host, file.hostPath, spaceForSnapshot(member.status)) },
+			downloadStep(pod.host, file.hostPath, path, member.status.dbSizeBytes),
+			verify,
+			removalStep(pod.host, file.hostPath, path),
+		];
+	}
 	return [
 		freeSpaceStep(member, pod, file),
-		{
-			id: 'snapshot',
-			title: t('Save the database of {0}', nameOrId(member)),
-			action: { ...target, call: { name: 'snapshot-on-node', ...file } },
-			command: etcdctl(state, member.endpoint, 'snapshot', 'save', file.path),
-			undo: t('Delete {0} on node {1}.', file.hostPath, file.node),
-			canRepeat: true,
-			timeoutMs,
-		},
+		save,
 		{
 			id: 'verify-snapshot',
 			title: t('Verify the snapshot on node {0}', file.node),
@@ -94,6 +129,7 @@ function freeSpaceStep({ status }: LiveMember, { kubectl }: MemberPod, { node, h
 		title: t('Check that {0} on node {1} has {2} free', folder, node, needed),
 		action: {
 			kind: 'manual',
+			host: node,
 			instructions: [
 				t('Quorum cannot read the free space there, and etcd stops if its disk is full. Run the command on the node.'),
 				t(
@@ -109,14 +145,31 @@ function freeSpaceStep({ status }: LiveMember, { kubectl }: MemberPod, { node, h
 }
 
 export function stepsForNodeSnapshots({ steps }: Plan): ActionStep[] {
-	return steps
-		.flatMap(({ action }) => (action.kind === 'etcd' && action.call.name === 'snapshot-on-node' ? [action.call] : []))
-		.map(({ node, hostPath }) => ({
+	if (steps.some(({ id }) => id === downloadId)) {
+		return [];
+	}
+	return steps.flatMap(({ action }) =>
+		action.kind === 'etcd' && action.call.name === 'snapshot-on-node' ? moveByHand(action.call) : [],
+	);
+}
+
+function moveByHand({ node, hostPath }: NodeFile): ActionStep[] {
+	const host = { name: node, destination: node, sudo: true };
+	const copy = hostPath.slice(hostPath.lastIndexOf('/') + 1);
+	return [
+		{
 			kind: 'manual',
 			text: t(
 				'The snapshot is {0} on node {1}. Move it to another machine, because it takes space from etcd and is lost with the node.',
 				hostPath,
 				node,
 			),
-		}));
+			commands: [downloadCommand(host, hostPath, copy), shellCommand(['quorum', 'inspect', copy, 'check'])],
+		},
+		{
+			kind: 'manual',
+			text: t('Only if the copy has the right SHA-256 checksum and no problems, delete the file on the node.'),
+			commands: [commandOn(host, ['rm', hostPath])],
+		},
+	];
 }

@@ -34,7 +34,12 @@ export function planFor(
 	const cluster = { name, id, isProduction, identity: identityOfState(state), urls };
 	const steps = withGateAgain(state, parts.steps);
 	const plan = { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts, notes, steps };
-	return state.exec ? planInPods(plan, state.exec.context) : plan;
+	if (!state.exec) {
+		return plan;
+	}
+	const used = steps.flatMap(({ action }) => (action.kind === 'ssh' ? action.host : []));
+	const snapshotHost = state.exec.pods.find(({ host }) => host && used.includes(host.name))?.host;
+	return planInPods({ ...plan, ...(snapshotHost && { snapshotHost }) }, state.exec.context);
 }
 
 /** A query that any voter can answer; uses the endpoints of those that vote. */

@@ -17,7 +17,7 @@ import { etcdctl, operands } from '../etcdctl.ts';
 import { assertSnapshotSource } from '../gate/gate.ts';
 import { differencesIn, findDoubt, findMajority, findSources, membersOf, withSource } from '../gate/source.ts';
 import type { Plan, Step } from '../plan.ts';
-import { nodeSnapshotNotes, nodeSnapshotSteps } from './node-snapshot.ts';
+import { nodeSnapshotNotes, nodeSnapshotSteps, staysOnNode } from './node-snapshot.ts';
 import { planFor } from './parts.ts';
 
 export interface SnapshotOptions {
@@ -42,7 +42,8 @@ export function snapshotPlan(given: ClusterState, options: SnapshotOptions): Pla
 			t('{0} ({2}): database size {1}.', nameOrId(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
 			...(doubt === undefined ? [] : [doubt]),
 			...(retention && !mayPrune ? [t('No older snapshot is deleted.')] : []),
-			...(state.exec ? nodeSnapshotNotes(state, member) : localNotes()),
+			...nodeSnapshotNotes(state, member),
+			...(staysOnNode(state, member) ? [] : localNotes()),
 		],
 		steps: [
 			...snapshotSteps(state, member, options.path),
@@ -100,11 +101,11 @@ function localNotes(): string[] {
 /** Saves and verifies the snapshot in separate steps, so that their errors are distinguishable. */
 export function snapshotSteps(state: ClusterState, member: LiveMember, path: string): Step[] {
 	const { endpoint, status } = member;
-	const doubt = findSnapshotDoubt(state, member);
 	// A slow disk writes a few MB per second.
 	const timeoutMs = 300_000 + status.dbSizeBytes / 2000;
+	const verify = verifyStep(state, member, path, timeoutMs);
 	if (state.exec) {
-		return nodeSnapshotSteps(state, member, timeoutMs);
+		return nodeSnapshotSteps(state, member, path, verify);
 	}
 	return [
 		{
@@ -117,31 +118,37 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 			canRepeat: true,
 			timeoutMs,
 		},
-		{
-			id: 'verify-snapshot',
-			title: t('Verify the snapshot and add it to the catalog'),
-			action: {
-				kind: 'file',
-				operation: 'verify-snapshot',
-				path,
-				about: {
-					cluster: state.name,
-					clusterId: state.id,
-					member: member.name,
-					memberId: member.id,
-					etcdVersion: status.version,
-					takenAt: state.takenAt,
-					atLeastRevision: status.revision,
-					endpoints: liveMembers(state).map(each => each.endpoint),
-					...(doubt !== undefined && { doubt }),
-				},
-			},
-			command: shellCommand(['quorum', 'inspect', ...operands(path), 'check']),
-			postcheck: { kind: 'file', question: 'snapshot-verified', path },
-			canRepeat: true,
-			timeoutMs,
-		},
+		verify,
 	];
+}
+
+function verifyStep(state: ClusterState, member: LiveMember, path: string, timeoutMs: number): Step {
+	const { status } = member;
+	const doubt = findSnapshotDoubt(state, member);
+	return {
+		id: 'verify-snapshot',
+		title: t('Verify the snapshot and add it to the catalog'),
+		action: {
+			kind: 'file',
+			operation: 'verify-snapshot',
+			path,
+			about: {
+				cluster: state.name,
+				clusterId: state.id,
+				member: member.name,
+				memberId: member.id,
+				etcdVersion: status.version,
+				takenAt: state.takenAt,
+				atLeastRevision: status.revision,
+				endpoints: liveMembers(state).map(each => each.endpoint),
+				...(doubt !== undefined && { doubt }),
+			},
+		},
+		command: shellCommand(['quorum', 'inspect', ...operands(path), 'check']),
+		postcheck: { kind: 'file', question: 'snapshot-verified', path },
+		canRepeat: true,
+		timeoutMs,
+	};
 }
 
 function pruneStep({ id }: ClusterState, folder: string, keep: number): Step {
@@ -186,10 +193,13 @@ function findCorruptionDoubt(state: ClusterState, member: LiveMember): string | 
 		: undefined;
 }
 
-/** Followers first, to avoid load on the leader; then voters whose data can be outdated; learners last. */
+/**
+ * First those whose snapshot can come to this machine, and among them followers, to avoid load on the leader. Then voters whose
+ * data can be outdated; learners last.
+ */
 function rankOf(state: ClusterState, member: LiveMember): number {
 	if (liveVoters(state).includes(member)) {
-		return member === leaderOf(state) ? 1 : 0;
+		return (staysOnNode(state, member) ? 2 : 0) + (member === leaderOf(state) ? 1 : 0);
 	}
-	return member.isLearner ? 3 : 2;
+	return member.isLearner ? 5 : 4;
 }

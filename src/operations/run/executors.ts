@@ -14,6 +14,7 @@ import { objectExecutor } from './kubernetes/object-executor.ts';
 import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
+import { snapshotHostExecutor } from './snapshots/download.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
 export { lockMembers } from './etcd/member-lock.ts';
@@ -31,10 +32,13 @@ export async function openExecutors(
 		return { kubernetes: kubernetesExecutor(connection.through ?? {}, cluster.id) };
 	}
 	const { usesExec, through = {} } = withRouteOfPlan(connection, plan);
-	if (usesExec) {
-		return { etcd: podExecutor(await openEtcdPods(through), cluster.id) };
-	}
 	const sharing = join(folder, 'ssh');
+	if (usesExec) {
+		const etcd = podExecutor(await openEtcdPods(through), cluster.id);
+		return plan.snapshotHost
+			? { etcd, file: fileExecutor(folder), ssh: snapshotHostExecutor(plan.snapshotHost, hostSecrets, sharing) }
+			: { etcd };
+	}
 	return {
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),

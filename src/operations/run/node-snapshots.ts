@@ -2,6 +2,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
 import type { SnapshotOnNode } from '../../model/snapshot-on-node.ts';
 import { standingOf, type Journal } from '../journal.ts';
+import { removalId } from '../maintenance/download-steps.ts';
 import { clusterLabel } from '../plan.ts';
 import { allJournals } from './plans.ts';
 
@@ -42,6 +43,9 @@ export async function readNodeSnapshots(onUnreadable: (message: string) => void)
 
 function snapshotsOf(journal: Journal): Saved[] {
 	const { plan, entries } = journal;
+	if (plan.steps.some(step => step.id === removalId && standingOf(journal, step) === 'done')) {
+		return [];
+	}
 	return plan.steps.flatMap(step => {
 		const { action } = step;
 		const standing = standingOf(journal, step);

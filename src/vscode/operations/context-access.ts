@@ -14,6 +14,7 @@ import type { App } from '../app.ts';
 import { etcdFilesOf } from '../settings.ts';
 import { isProductionAmong } from './own-copy.ts';
 import { PlanPart } from './plan-part.ts';
+import { readLogins, withHostSecrets } from './snapshot-logins.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';
 
 interface Route {
@@ -125,7 +126,8 @@ export async function resumeThrough(app: App, entry: ContextEntry, plan: Plan): 
 	try {
 		const access = await accessThrough(app, part, entry, plan);
 		if (access) {
-			return await walkPlan(app, part, { ...access, plan, isResumed: true });
+			const logins = plan.snapshotHost ? await readLogins(app, entry.key) : [];
+			return await walkPlan(app, part, { ...withHostSecrets(access, logins), plan, isResumed: true });
 		}
 		part.close();
 	} catch (error) {

@@ -5,6 +5,7 @@ import { findSpareVoter, interruptsVoters } from '../../operations/maintenance/s
 import type { Plan } from '../../operations/plan-shape.ts';
 import { readClusterState } from '../../operations/run/cluster-state.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { withNodeHosts } from '../../operations/run/snapshots/find-node-hosts.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../connection/ask-secrets.ts';
 import { findOwnFiles } from '../files/manifests.ts';
@@ -14,6 +15,7 @@ import { planPastGate } from './past-gate.ts';
 import { PlanPart } from './plan-part.ts';
 import type { PlanTarget } from './plan-target.ts';
 import { accessBy } from './run-plan.ts';
+import { readLogins, withHostSecrets } from './snapshot-logins.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';
 
 /** Creates and runs a plan for a connection or a context. Each stage, and each error, is shown on the cluster's page. */
@@ -37,13 +39,15 @@ export async function performOnPage(
 		const { timeoutMs } = readRunSettings();
 		const runner = access?.runner;
 		const options = { comparesData: needsHashes(operation.planKind), tell: showChecking };
-		const state =
+		const found =
 			runner && (await readClusterState(runner.connection, runner.secrets, timeoutMs, part.closed, options));
+		const logins = found?.exec && operation.savesSnapshot ? await readLogins(app, key) : [];
+		const state = found && (await withNodeHosts(found, logins, part.closed));
 		const create = (each: ClusterState) => operation.plan(each, () => findOwnFiles(app, key));
 		const wanted = state && part.isOpen ? await planPastGate(part, state, create) : undefined;
 		const plan = state && wanted && (await offerPromotion(part, state, wanted));
 		if (access && plan) {
-			return await walkPlan(app, part, { ...access, plan, retry });
+			return await walkPlan(app, part, { ...withHostSecrets(access, logins), plan, retry });
 		}
 		part.close();
 	} catch (error) {

@@ -67,6 +67,31 @@ describe('A plan that runs etcdctl in the pods', () => {
 		}
 	});
 
+	it('downloads the snapshot from a node with SSH, also that of the leader, and compacts only with the copy', () => {
+		const state = inPods({ alarms: [nospace] });
+		const host = { name: 'cp', destination: 'cp', sudo: true };
+		const pods = state.exec?.pods.map(pod => (pod.node === 'node-m0' ? { ...pod, host } : pod)) ?? [];
+		const members = state.members.map(member => ({ ...member, quotaBytes: member.status?.dbSizeInUseBytes }));
+		const withHost = { ...state, members, exec: { context: 'my prod', pods } };
+		const plan = nospacePlan(withHost, { snapshotPath: '/here.db', placeOf: () => undefined });
+		assert.deepEqual(
+			plan.steps.slice(0, 5).map(({ id }) => id),
+			['snapshot', 'download-snapshot', 'verify-snapshot', 'remove-snapshot', 'compact'],
+		);
+		const isVerified = { kind: 'file', question: 'snapshot-verified', path: '/here.db' };
+		assert.deepEqual([plan.steps[3].precheck, plan.steps[4].reliesOn?.[0].condition], [isVerified, isVerified]);
+		// With `hosts`, a resumed plan would not compare the identity of the cluster.
+		assert.deepEqual([plan.snapshotHost, plan.hosts], [host, undefined]);
+		assert.match(runbook(plan), /Precondition: .*\/srv\/etcd on cp has at least 396 MiB free/);
+		assert.doesNotMatch(runbook(plan), /After the plan/);
+		assert.deepEqual(parseJournal(lineOf({ kind: 'plan', at: 1, plan }))?.plan, plan);
+	});
+
+	it('gives the commands that copy a snapshot which stays on its node', () => {
+		const text = runbook(snapshotPlan(inPods(), { path: '/here.db' }));
+		assert.match(text, /umask 077 && set -C && ssh -- node-m1 'sudo cat \/srv\/etcd\/(\S+)' >\1\).*inspect \1 check/s);
+	});
+
 	it('saves no snapshot that would be lost with its container', () => {
 		assert.throws(() => snapshotPlan(inPods({}, false), { path: '/here.db' }), /no folder of its node/);
 	});

@@ -24,22 +24,29 @@ const call: Call<Piece> = {
 
 /** Time without data after which the server counts as down. */
 const stallMs = 60_000;
-/** Saves a snapshot. The file gets its final name only after its SHA-256 is verified and it is synced to disk. */
-export async function saveSnapshot(client: MemberClient, path: string, run: StepRun): Promise<string> {
+
+type Fill = (writer: SnapshotWriter) => Promise<void>;
+
+export function saveSnapshot(client: MemberClient, path: string, run: StepRun): Promise<string> {
+	return writeSnapshot(path, run, writer => fill(writer, client, dirname(path), run));
+}
+
+/** The file gets its final name only after its SHA-256 is verified and it is synced to disk. */
+export async function writeSnapshot(path: string, run: StepRun, addAll: Fill): Promise<string> {
 	await makeOwnFolder(dirname(path));
 	await refuseExisting(path);
 	// A partial snapshot contains Secrets, and can take the space that this one needs.
 	await removeDrafts(path);
 	let sizeBytes = 0;
-	const save = async (file: FileHandle) => (sizeBytes = await receive(client, file, dirname(path), run));
+	const save = async (file: FileHandle) => (sizeBytes = await receive(file, addAll, run));
 	await replaceFile(path, save, { isPrivate: true, isNew: true });
 	return t('Saved {0} ({1}).', path, formatBytes(sizeBytes));
 }
 
-async function receive(client: MemberClient, file: FileHandle, folder: string, run: StepRun): Promise<number> {
+async function receive(file: FileHandle, addAll: Fill, run: StepRun): Promise<number> {
 	const writer = new SnapshotWriter(file);
 	try {
-		await fill(writer, client, folder, run);
+		await addAll(writer);
 		await writer.end();
 		return writer.sizeBytes;
 	} catch (error) {

@@ -35,7 +35,7 @@ export async function saveOnNode(client: PodClient, file: NodeFile, run: StepRun
 	if (await exists(file.path)) {
 		return t('{0} exists on node {1}, and was not replaced.', file.hostPath, file.node);
 	}
-	const space = await checkFreeSpace(client, file);
+	const space = file.isSpaceChecked ? [] : await checkFreeSpace(client, file);
 	await change(client, ['snapshot', 'save', file.path], run);
 	return [t('Saved {0} on node {1}.', file.hostPath, file.node), ...space].join(' ');
 }

@@ -1,0 +1,17 @@
+import type { SshLogin } from '../../app/nodes/open-node.ts';
+import type { App } from '../app.ts';
+import { readKnownHosts } from '../nodes/ask-hosts.ts';
+import type { Walk } from './walk-plan.ts';
+
+/** The hosts of a cluster from which a plan can download a snapshot. */
+export async function readLogins(app: App, key: string): Promise<readonly SshLogin[]> {
+	const choice = await readKnownHosts(app, key);
+	const logins = choice?.kind === 'ssh' ? choice.hosts : [];
+	logins.flatMap(({ secrets }) => [secrets?.password, secrets?.passphrase]).forEach(secret => app.log.hide(secret));
+	return logins;
+}
+
+export function withHostSecrets(access: Omit<Walk, 'plan'>, logins: readonly SshLogin[]): Omit<Walk, 'plan'> {
+	const hostSecrets = Object.fromEntries(logins.map(({ ssh, secrets = {} }) => [ssh.name, secrets]));
+	return { ...access, runner: { hostSecrets, ...access.runner } };
+}
