@@ -1,4 +1,4 @@
-import { shortHash } from '../base/short-hash.ts';
+import { shortHash } from '../base/formats/short-hash.ts';
 import type { Facts } from './facts.ts';
 import { clusterIdOf, knownMembers, type MemberSummary } from './members.ts';
 import { answersOf } from './reply.ts';

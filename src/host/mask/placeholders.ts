@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { shortHash } from '../../base/short-hash.ts';
+import { shortHash } from '../../base/formats/short-hash.ts';
 import { t } from '../../base/localize.ts';
 import type { Span } from '../../base/secret-forms/value-span.ts';
 import { findPlaceholder } from '../../storage/format/value-secrets.ts';
