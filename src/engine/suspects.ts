@@ -1,6 +1,7 @@
 import { t } from '../base/localize.ts';
 import type { ActionStep, StepMember } from '../model/action.ts';
 import type { FoundCause } from '../model/cause.ts';
+import { findChanges } from '../model/changes/find-changes.ts';
 import type { Location } from '../model/finding.ts';
 import { actionText } from './action-text.ts';
 import { isOfApplications } from './applications.ts';
@@ -30,7 +31,10 @@ export function addSuspects(
 	const causes = (report.causes ?? []).map(cause => {
 		const own = shown.find(({ explains }) => explains === cause.explains);
 		const suspect = own && findSuspect({ ...own, evidence: cause.evidence });
-		return suspect ? addSuspect(cause, suspect) : cause;
+		if (!suspect) {
+			return cause;
+		}
+		return findChanges(cause.steps ?? []).length > 0 ? addEvidence(cause, suspect) : addSuspect(cause, suspect);
 	});
 	return { ...report, causes };
 }
@@ -52,6 +56,15 @@ function canBeOfSetting(cause: ExplainedCause): boolean {
 		!isOfApplications(cause) &&
 		!steps.some(isOrdered)
 	);
+}
+
+/** The steps already make a change. The difference only supports it if it is in the same line. */
+function addEvidence(cause: FoundCause, { evidence, location }: Suspect): FoundCause {
+	const isOnLine =
+		location !== undefined && location.file === cause.location?.file && location.line === cause.location.line;
+	return isOnLine
+		? { ...cause, evidence: [...cause.evidence, evidence], ...(cause.certainty === 'open' && { certainty: 'likely' }) }
+		: cause;
 }
 
 function addSuspect(cause: FoundCause, { evidence, advice, location, interrupts }: Suspect): FoundCause {

@@ -1,4 +1,5 @@
 import type { CheckId } from './check-ids.ts';
+import type { Fix } from './fix.ts';
 import type { Finding } from './shapes/finding-shape.ts';
 import type { DocumentId } from './values.ts';
 
@@ -28,6 +29,8 @@ export interface FileError {
 	readonly key?: string | undefined;
 	readonly word?: string | undefined;
 	readonly path?: string | undefined;
+	/** That of lint, for the masked text of a host's file. */
+	readonly fix?: Fix | undefined;
 }
 
 export interface StaticPodFile {

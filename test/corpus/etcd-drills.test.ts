@@ -5,4 +5,5 @@ describePart('etcd-drills', {
 	'a fault with several accesses': 20,
 	'a title from two logs': 3,
 	'no fault': 6,
+	'a proposed edit': 20,
 });

@@ -4,6 +4,7 @@ describePart('kubeadm-drills', {
 	'a fault with several accesses': 20,
 	'a title from two logs': 3,
 	'no fault': 6,
+	'a proposed edit': 10,
 	'a log of kube-proxy': 20,
 	'an unknown error of etcd': 1,
 	'an unknown error of kube-apiserver': 1,

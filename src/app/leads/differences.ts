@@ -1,3 +1,4 @@
+import { isQuoted } from '../../host/changes/propose/error-signs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { ChangeGroup } from '../recent-changes.ts';
 import { isMasked } from '../../base/masks.ts';
@@ -92,12 +93,6 @@ export function isValueQuoted({ sheet, own, expected }: Difference, errors: read
 export function isKeyQuoted({ key }: Difference, errors: readonly string[]): boolean {
 	const name = key.startsWith('/') ? key.split(' ')[0] : key.split(/[^\w-]/).at(-1);
 	return isQuoted(name?.replace(/^--(?:(?:allow|enable)-(?=.{10}))?/, '') ?? '', errors);
-}
-
-/** A plain word, such as `image` or `true`, is in many errors. */
-function isQuoted(word: string, errors: readonly string[]): boolean {
-	const isTelling = word.length >= 4 && !/^[a-z]{1,9}$/.test(word);
-	return isTelling && errors.some(error => error.toLowerCase().includes(word.toLowerCase()));
 }
 
 export function isChanged({ sheet, own }: Difference, changes: Signs['changes']): boolean {

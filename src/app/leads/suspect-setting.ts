@@ -3,6 +3,7 @@ import { namesOf } from '../../base/name-list.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
 import type { Suspect } from '../../engine/suspects.ts';
 import { listInterruptedAt } from '../../etcd/analysis/votes.ts';
+import { fitsTopic } from '../../host/changes/propose/error-signs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { findRecentChanges } from '../recent-changes.ts';
@@ -13,23 +14,6 @@ import { toDifferenceItem } from './lead-words.ts';
 import { findTrouble, type Trouble } from './trouble.ts';
 import { isSecuritySetting } from '../../procedures/security-settings.ts';
 import { findMeantName } from '../../logs/meant-name.ts';
-
-/** The settings that can lead to each kind of error, if the error names none. */
-const topics: readonly { readonly error: RegExp; readonly setting: RegExp }[] = [
-	{
-		error: /\b(?:tls|ssl|x509)\b|KeyFile/i,
-		setting: /cert|key-?file|ca-?file|tls|cipher|transport-security|\.(?:crt|pem)$|^scheme$/i,
-	},
-	{
-		error:
-			/Main process exited|too many open files|out of memory|cannot allocate|new OS thread|pthread_create|file too large/i,
-		setting: /^(?:Limit[A-Z]+|Memory\w+|TasksMax|SystemCallFilter|resources\.limits\.memory)$/,
-	},
-	{
-		error: /permission denied|read-only file system|not permitted|not supported by protocol|status=2\d\d\//i,
-		setting: /^(?:User|Group|DynamicUser|(?:Protect|Restrict|Private)\w+|\w+Paths)$|runAs/,
-	},
-];
 
 /** With the value of its peers, a member could start without its data, or as another member. */
 const ofData =
@@ -139,10 +123,7 @@ function weigh(difference: Difference, cause: ExplainedCause, errors: readonly s
 		return 2;
 	}
 	const isOtherScheme = own && expected && own.value.includes('https:') !== expected.value.includes('https:');
-	const fits = topics.some(
-		({ error, setting }) => setting.test(isOtherScheme ? 'scheme' : key) && errors.some(text => error.test(text)),
-	);
-	return separates && fits ? 1 : 0;
+	return separates && fitsTopic(isOtherScheme ? 'scheme' : key, errors) ? 1 : 0;
 }
 
 function describeSuspect(item: LeadItem, difference: Difference): Omit<Suspect, 'interrupts'> {

@@ -18,6 +18,7 @@ import { leaseHolders } from '../../host/analysis/runs.ts';
 import { joinSameSentences } from '../../host/analysis/same-sentences.ts';
 import { keepSafeChanges } from '../../host/changes/allow-changes.ts';
 import { cureCredentials } from '../../host/changes/cure-credentials.ts';
+import { withKnownEdit } from '../../host/reasons/explain-edit.ts';
 import { withoutEmptyStart } from '../../host/reasons/explain-empty-server.ts';
 import { explainHost, faultsOf, isOfMachine } from '../../host/reasons/explain-host.ts';
 import {
@@ -55,6 +56,7 @@ import { installationOfHost } from '../../procedures/find-installation.ts';
 import { recover } from '../../procedures/recover.ts';
 import { rejoinEmptyServer } from '../../procedures/rejoin-empty-server.ts';
 import { membershipOf } from '../../kubernetes/analysis/etcd/former-members.ts';
+import { gatherKnowledge } from './known-values.ts';
 
 /**
  * A host shows why a component does not work: an error in a file, the end of a log, or the state of its process. It
@@ -87,6 +89,7 @@ export default cause({
 	*find(facts, findings, _restored, settings) {
 		const machines = machinesOf(facts.hosts);
 		const wiped = findWipedNodes(facts).map(({ machine }) => machine.name);
+		const knowledge = gatherKnowledge(facts);
 		const explanations = machines
 			.filter(({ name }) => !wiped.includes(name))
 			.flatMap(machine =>
@@ -96,6 +99,7 @@ export default cause({
 			)
 			.map(each => cureCredentials(each, machines, facts))
 			.map(keepSafeChanges)
+			.map(each => withKnownEdit(each, knowledge))
 			.map(withoutEmptyStart)
 			.map(each => addInterruptedMember(each, facts));
 		// A member that runs without quorum, and the API server above it, show the fault of the cluster.

@@ -31,13 +31,13 @@ export function findOwnFileErrors(
 	};
 }
 
-/** The errors in the files of one host. Their texts lack secrets, so no fix is made, and a removed value is not judged. */
+/** The errors in the files of one host. Their texts lack secrets, so no finding has a fix, and a removed value is not judged. */
 export function findHostFileErrors(files: readonly ParsedFile[], settings: CheckSettings, now: number): FileErrors {
 	const { report } = lintParsed(files, { settings, targets: {}, now });
 	const describeAll = (severity: Severity): FileError[] =>
 		findingsOf(report)
 			.filter(finding => finding.severity === severity && !lineOf(finding, files).includes('(removed'))
-			.map(({ fix: _fix, ...finding }) => describeError(finding, files));
+			.map(({ fix, ...finding }) => ({ ...describeError(finding, files), fix }));
 	return { errors: describeAll('error'), warnings: describeAll('warning'), staticPods: [], crashes: crashesIn(report) };
 }
 

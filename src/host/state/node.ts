@@ -103,7 +103,7 @@ function nameDistribution({ kubelet }: Layout, etcdUnit: HostComponent | undefin
 	return etcdUnit ? 'etcd' : 'none';
 }
 
-function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undefined {
+export function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undefined {
 	const answer = facts.ask('data', path);
 	const { exists, bytes, wal, created, snapshots } = fieldsOf(answer);
 	const createdAt = (numberOf(created) ?? 0) * 1000 || undefined;

@@ -224,6 +224,10 @@ const state = v.object({
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),
 	etcdData: v.exactOptional(etcdFolder),
+	/** Only if the settings of etcd lead to no data: the one usual folder that has some. */
+	unusedEtcdData: v.exactOptional(etcdFolder),
+	/** Only if a file of a component is missing or not named: the files that it could mean. */
+	nearbyFiles: v.exactOptional(texts),
 	/** Of a server of K3s or RKE2 that has data. `external`: `datastore-endpoint` names it. */
 	datastore: v.exactOptional(v.picklist(['etcd', 'sqlite', 'external'])),
 	sqlite: v.exactOptional(sqliteShape),

@@ -10,6 +10,7 @@ import { noReset } from './no-reset.ts';
 import { orderOfFiles } from './order-of-files.ts';
 import { orderOfReplies } from './order-of-replies.ts';
 import { printedPlans } from './printed-plans.ts';
+import { proposedEdits } from './proposed-edits.ts';
 import { provedLosses } from './proved-losses.ts';
 import { sameFaultId, sameTitle } from './same-fault.ts';
 import { settingsFirst } from './settings-first.ts';
@@ -18,7 +19,17 @@ import { tableRow } from './table-row.ts';
 import { ties } from './ties.ts';
 import { usefulSteps } from './useful-steps.ts';
 
-const reading = [tableRow, labFaults, provedLosses, usefulSteps, firstLine, settingsFirst, noReset, calmLogs];
+const reading = [
+	tableRow,
+	labFaults,
+	provedLosses,
+	usefulSteps,
+	firstLine,
+	settingsFirst,
+	noReset,
+	calmLogs,
+	proposedEdits,
+];
 
 /** Each of these changes the input, and so costs one more diagnosis of each input that it takes. */
 const changing = [

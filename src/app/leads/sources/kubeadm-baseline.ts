@@ -1,11 +1,6 @@
-import { memoize } from '../../../base/memoize.ts';
-import { renderControlPlanes } from '../../../config/kubeadm/render.ts';
-import type { RenderedComponent } from '../../../config/kubeadm/rendered.ts';
-import { parseFile } from '../../../config/parse/index.ts';
 import { kubeletDefaults } from '../../../config/upgrade/kubelet-settings.ts';
-import { rebuildConfiguration } from '../../../config/upgrade/rebuild-configuration.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
-import { controlPlanePods, imageOf } from '../../../kubernetes/analysis/pods.ts';
+import { isOfClusterConfiguration, renderKubeadmPods } from '../../../kubernetes/analysis/components/kubeadm-pods.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { isMasked } from '../../../base/masks.ts';
 import { installationOf } from '../../../procedures/find-installation.ts';
@@ -31,9 +26,6 @@ const kubeletFlags: Baseline = {
 	isLoose: true,
 };
 
-/** Without the ClusterConfiguration, these can have any value. */
-const ofCluster = /^--(?:service-cluster-ip-range|cluster-(?:cidr|name)|allocate-node-cidrs|service-account-issuer)$/;
-
 /** What kubeadm generates for a sheet, from the ClusterConfiguration of the cluster or else from its defaults. */
 export function readKubeadmBaseline(facts: Partial<Facts>, { node, component, kind }: Sheet): Baseline | undefined {
 	const machine = machinesOf(facts.hosts ?? []).find(({ name }) => name === node);
@@ -50,14 +42,14 @@ export function readKubeadmBaseline(facts: Partial<Facts>, { node, component, ki
 		machine?.state.components.every(each => each.component !== component || each.supervisor === 'static-pod') ?? true;
 	const pod =
 		isPod && ['flags', 'manifest'].includes(kind)
-			? renderPods(facts).find(({ name }) => name === component)
+			? renderKubeadmPods(facts).find(({ name }) => name === component)
 			: undefined;
 	if (!pod) {
 		return undefined;
 	}
 	if (kind === 'flags') {
 		const flags = listFlags(Object.fromEntries(pod.flags.map(({ name, value }) => [name, value])));
-		const isKnown = (key: string): boolean => fields !== undefined || !ofCluster.test(key);
+		const isKnown = (key: string): boolean => fields !== undefined || !isOfClusterConfiguration(key);
 		return {
 			values: new Map(flags.map(([key, value]) => [key, isKnown(key) ? readKnown(value) : undefined])),
 			isComplete: isKnown,
@@ -87,18 +79,3 @@ function readKnown(value: string): string | undefined {
 	const text = value.replaceAll('<loopback address>', '127.0.0.1').replace(/<node (?:address|name)>/g, ownAlias);
 	return isMasked(text) || text.replaceAll(ownAlias, '').includes('<') ? undefined : text;
 }
-
-const renderPods = memoize((facts: Partial<Facts>): readonly RenderedComponent[] => {
-	const images = [
-		...machinesOf(facts.hosts ?? []).flatMap(({ state }) => state.components.map(({ image }) => image ?? '')),
-		...controlPlanePods(facts.pods?.objects ?? []).map(imageOf),
-	].flatMap(
-		image => /^(.+)\/kube-(?:apiserver|scheduler|controller-manager):(v[\w.-]+)$/.exec(image)?.slice(1).join(' ') ?? [],
-	);
-	const [usual] = [...Map.groupBy(images, image => image).values()].sort((a, b) => b.length - a.length);
-	const [imageRepository, kubernetesVersion] = usual?.[0]?.split(' ') ?? [];
-	const fields = facts.kubeadmConfig?.config?.fields ?? { imageRepository, kubernetesVersion };
-	const config = rebuildConfiguration(fields);
-	const rendering = renderControlPlanes(parseFile({ path: 'kubeadm.json', text: JSON.stringify(config) }), {});
-	return 'controlPlanes' in rendering ? (rendering.controlPlanes[0]?.components ?? []) : [];
-});

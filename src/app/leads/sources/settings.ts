@@ -1,5 +1,6 @@
 import { removed } from '../../../base/secrets.ts';
 import { isObject } from '../../../base/shapes.ts';
+import { ownByNature } from '../../../host/changes/propose/subject.ts';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { Flags } from '../../../model/flags.ts';
 import { fieldOf, itemsOf, textOf, type Json } from '../../../model/kubernetes.ts';
@@ -10,10 +11,6 @@ export interface Field {
 	readonly value: string;
 	readonly path: YamlPath;
 }
-
-/** Each node has its own, whatever its name and address. */
-const ownByNature =
-	/^(?:--)?(?:name|initial-cluster(?:-state)?|cluster-init|server|node-(?:name|label|labels|taint)|register-with-taints|provider-?id)$/i;
 
 export function listFlags(flags: Flags): (readonly [key: string, value: string])[] {
 	return Object.entries(flags).flatMap(([flag, value]) =>
