@@ -1,10 +1,17 @@
 import { hostOf } from '../../base/hosts.ts';
 import type { RenderedComponent, RenderedSetting } from '../../config/kubeadm/rendered.ts';
-import { machinesOf, type Machine } from '../../host/analysis/machine.ts';
-import type { Knowledge } from '../../host/changes/propose/subject.ts';
+import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
+import { stepsOfFileChange } from '../../host/changes/file-steps.ts';
+import { proposeEdit } from '../../host/changes/propose/propose-edit.ts';
+import { isRecentlyEdited, type Knowledge } from '../../host/changes/propose/subject.ts';
+import type { Failure } from '../../host/changes/propose/tie-corrections.ts';
+import { addMembers } from '../../host/reasons/interrupted-member.ts';
+import { nameHost } from '../../host/reasons/join-steps.ts';
 import { isOfClusterConfiguration, renderKubeadmPods } from '../../kubernetes/analysis/components/kubeadm-pods.ts';
 import { membershipOf } from '../../kubernetes/analysis/etcd/former-members.ts';
+import type { ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
+import type { HostState } from '../../model/host.ts';
 
 export function gatherKnowledge(facts: Partial<Facts>): Knowledge {
 	return {
@@ -22,4 +29,17 @@ function findKubeadmPod({ state }: Machine, component: string, facts: Partial<Fa
 	const isKnown = ({ name, value }: RenderedSetting): boolean =>
 		!isOfClusterConfiguration(`--${name}`) || names.includes(hostOf(value));
 	return pod && !facts.kubeadmConfig?.config ? { ...pod, flags: pod.flags.filter(isKnown) } : pod;
+}
+
+/** For a member that runs: the steps that correct a recent edit to which `failure` points. None if Quorum knows no value. */
+export function correctMember(state: HostState | undefined, failure: Failure, facts: Partial<Facts>): ManualStep[] {
+	const knowledge = gatherKnowledge(facts);
+	const machine = knowledge.machines.find(each => each.state === state);
+	const etcd = machine && componentIn(machine.state, 'etcd');
+	if (!machine || !etcd?.process) {
+		return [];
+	}
+	const change = proposeEdit(etcd, machine, failure, knowledge);
+	const steps = change && isRecentlyEdited(change.path, machine.state) ? stepsOfFileChange(change, etcd, machine) : [];
+	return addMembers(steps, machine, facts).map(step => nameHost({ ...step, kind: 'manual' }));
 }

@@ -19,6 +19,7 @@ import { findConnectionFaults, type ConnectionFault } from '../../model/connecti
 import type { Finding } from '../../model/finding.ts';
 import { outageSymptoms } from '../../model/symptom-checks.ts';
 import { aboutNode, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
+import { correctMember } from '../components/known-values.ts';
 import { rejectsPeer } from './rejected-peers.ts';
 
 /** etcd counts a probe that fails as a slow round trip. */
@@ -63,6 +64,10 @@ export default manualCause({
 			.flatMap(each => cureFaults(each, machines));
 		const isLost = stateOf(facts)?.reads === 'fail' || ofEtcd.some(({ check }) => check === 'etcd/quorum-lost');
 		const isBlocked = isOfNetwork(kind) && kind !== 'only-small';
+		const errors = [describeFaults(main), ...main.map(describeTest)];
+		const edits = machines
+			.filter(({ name }) => names.has(name) && !isOfNetwork(kind))
+			.flatMap(({ state }) => correctMember(state, { errors, reason: 'log' }, facts));
 		yield {
 			...(['untrusted', 'wrong-name', 'certificate-refused'].includes(kind) && {
 				variant: { fault: 'certificate-unusable' },
@@ -73,7 +78,10 @@ export default manualCause({
 				...groups.flatMap(each => each.slice(0, 2).map(describeTest)),
 				...quoteRefusal(main, machines),
 			],
-			action: steps.map((step, index) => (index > 0 ? step : { ...step, warning, members, effect: 'restores' })),
+			action:
+				edits.length > 0
+					? edits
+					: steps.map((step, index) => (index > 0 ? step : { ...step, warning, members, effect: 'restores' })),
 			impact: isLost ? 'outage' : 'redundancy',
 			explains: [
 				...own,

@@ -12,9 +12,13 @@ import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import type { Facts, PeerConnection, Reply } from '../../../model/facts.ts';
 import { stepMember } from '../../../etcd/analysis/votes.ts';
 import { etcdctl, quorum, respondingVoters, restart } from '../../../etcd/steps/steps.ts';
+import { findHostState } from '../../../etcd/analysis/process/running-flags.ts';
+import { sameUrl } from '../../../model/members.ts';
+import { etcdFlagsOf } from '../../../model/rancher.ts';
+import { correctMember } from '../../components/known-values.ts';
 
 type Peer = Reply<PeerConnection>;
-type PeerFacts = Pick<Facts, 'peerConnections' | 'statuses'> & Partial<Pick<Facts, 'manifests'>>;
+type PeerFacts = Pick<Facts, 'peerConnections' | 'statuses'> & Partial<Pick<Facts, 'manifests' | 'hosts'>>;
 
 /**
  * A member does not listen at its peer URL in the member list. Peers connect to that URL, so the list must be updated when
@@ -24,7 +28,7 @@ export default cause({
 	id: 'etcd/peer-address-changed',
 	title: 'Member is not reachable at its peer URL',
 	needs: ['peerConnections', 'statuses'],
-	uses: [...linkFacts, 'manifests'],
+	uses: [...linkFacts, 'manifests', 'hosts'],
 	explains: [...outageSymptoms, 'etcd/peer-url-unusable'],
 	*find(facts, findings) {
 		const unusable = judgePeerUrls(facts).filter(verdict => verdict.kind === 'unusable');
@@ -80,6 +84,13 @@ function silenceInWords(peer: Peer, { peerConnections }: PeerFacts): string | un
 
 /** If no working peer has the scheme of this URL, the member list is wrong, and not the member. */
 function repair(peer: Peer, facts: PeerFacts): Step[] {
+	const host = findHostState(peer, facts);
+	// A member that still advertises this URL has not moved.
+	const isAdvertised = host && sameUrl(etcdFlagsOf(host)['initial-advertise-peer-urls'] ?? '', peer.endpoint);
+	const edit = isAdvertised ? correctMember(host, { errors: ['--listen-peer-urls'], reason: 'other' }, facts) : [];
+	if (edit.length > 0) {
+		return edit;
+	}
 	const member = stepMember(answersOf(facts.statuses).find(({ answer }) => answer.memberId === peer.memberId) ?? peer);
 	const isUsual = answersOf(facts.peerConnections).some(({ endpoint }) => isPlain(endpoint) === isPlain(peer.endpoint));
 	if (hasOtherScheme(peer) && isUsual) {

@@ -13,10 +13,10 @@ const topics: readonly { readonly error: RegExp; readonly setting: RegExp }[] = 
 		error: /permission denied|read-only file system|not permitted|not supported by protocol|status=2\d\d\//i,
 		setting: /^(?:User|Group|DynamicUser|(?:Protect|Restrict|Private)\w+|\w+Paths)$|runAs/,
 	},
-	{ error: /\bdefault\.etcd\b/, setting: /^(?:--data-dir|--config-file|EnvironmentFile)$/ },
+	{ error: /\w\.etcd\b(?![.\w])/, setting: /^(?:--data-dir|--config-file|EnvironmentFile)$/ },
 	{
 		error:
-			/connection refused|no route to host|no such host|i\/o timeout|cannot assign|address already|listens on|\bprobe\b/i,
+			/connection refused|ECONNREFUSED|no route to host|no such host|i\/o timeout|cannot assign|address already|listens on|\bprobe\b/i,
 		setting: /^network$/,
 	},
 	{ error: /invalid pod: |: Required value/, setting: /^(?:image$|volume\w+\[|\w+Probe\.)/ },

@@ -1,7 +1,7 @@
 import { isMasked } from '../../../base/masks.ts';
 import type { HostState } from '../../../model/host.ts';
 import { conditionOf } from '../../analysis/condition.ts';
-import { componentIn } from '../../analysis/machine.ts';
+import { componentIn, filesOf } from '../../analysis/machine.ts';
 import { exits, findMainAddress, listSettings, type KnownValue, type OwnSetting, type Subject } from './subject.ts';
 
 export interface Peer {
@@ -18,7 +18,19 @@ export function listPeers({ machine, one, machines }: Subject): Peer[] {
 		return same && settings.length > 0 ? [{ state, settings, works: conditionOf(same, state) === 'works' }] : [];
 	});
 	const working = others.filter(({ works }) => works);
-	return working.length === 0 && exits(one, machine.state) ? others : working;
+	if (exits(one, machine.state)) {
+		return working.length === 0 ? others : working;
+	}
+	// A program can run with a wrong setting. Then the files that were edited later are the less likely to be right.
+	return working.filter(
+		({ state }) => findLastEdit(one.component, state) <= findLastEdit(one.component, machine.state),
+	);
+}
+
+/** By the clock of the diagnosis. */
+function findLastEdit(component: string, state: HostState): number {
+	const one = componentIn(state, component);
+	return Math.max(...(one ? filesOf(one, state) : []).map(({ modifiedAt }) => modifiedAt)) - state.clockOffsetMs;
 }
 
 /** The values on which most peers agree, with the name and the address of this host in place of theirs. */

@@ -110,7 +110,9 @@ function canUndo(correction: Correction, subject: Subject): boolean {
 	if (key.includes('service-cluster-ip-range')) {
 		return exits(one, machine.state);
 	}
-	return !key.includes('compaction-retention') && keepsQuota(key, value, subject);
+	const isLower =
+		key.includes('quota-backend-bytes') && (goNumber(value) || 2 * GiB) < (goNumber(own?.value ?? '') || 2 * GiB);
+	return !key.includes('compaction-retention') && !isLower && keepsQuota(key, value, subject);
 }
 
 /** etcd stops all writes if its quota is below the size of its database. */

@@ -130,7 +130,8 @@ function isOnlyDifference(
 		return false;
 	}
 	const isOfNetwork = /urls$|servers$|address$|port$|Probe\.|^hostNetwork$/.test(key);
-	const isOptional = sign === 'missing' && origin === 'other-nodes' && key.includes('metrics') && !subject.one.health;
+	// Only a probe needs the port for metrics.
+	const isOptional = key.includes('metrics') && subject.one.supervisor === 'service';
 	if (isOfNetwork) {
 		return !isOptional && (reason !== 'log' || fitsTopic('network', errors));
 	}

@@ -12,6 +12,7 @@ import { findChanges } from '../../../../src/model/changes/find-changes.ts';
 import { hostFileName } from '../../../../src/model/host.ts';
 import { diagnoseOnce } from '../../../corpus/judge-input.ts';
 import { keptFolder, readDrill } from '../../../drills/store.ts';
+import { readRecording } from '../../../support/recordings.ts';
 
 const evidenceOf = (drill: string) => readDrill(keptFolder, drill).evidence['ssh'];
 const [etcdLab, kubeadmLab] = ['etcd-1-009', 'kubeadm-1-009'];
@@ -147,6 +148,44 @@ describe('The steps of a recorded fault', function () {
 	for (const [drill, edits] of Object.entries(expected)) {
 		it(`carry ${edits.join(', ') || 'no edit'} in ${drill}`, async () => assert.deepEqual(await editsOf(drill), edits));
 	}
+
+	describe('of a member that runs', () => {
+		const cases = {
+			'peer-port': ['etcd/peer-address-changed', 'set', 'https://10.78.0.11:2380'],
+			'peer-scheme': ['host/peer-connections-fail', 'set', 'https://10.78.0.11:2380'],
+			quota: ['etcd/space-used-up', 'remove', undefined],
+		};
+		for (const [name, [cause, kind, value]] of Object.entries(cases)) {
+			it(`correct the setting, and interrupt only that member, in ${name}`, async () => {
+				const { run } = await diagnoseOnce({ recording: readRecording(`settings/${name}`) });
+				const [first] = run?.report.causes ?? [];
+				const edits = findChanges(first.steps ?? []).flatMap(change => ('edits' in change ? change.edits : []));
+				assert.equal(first.cause, cause);
+				assert.deepEqual(
+					edits.map(edit => [edit.kind, edit['value']]),
+					[[kind, value]],
+				);
+				assert.deepEqual(
+					[first.steps?.[0].effect, first.steps?.[0].members?.map(each => each.name)],
+					['interrupts', ['etcd-1']],
+				);
+			});
+		}
+	});
+
+	it('return to the data that the settings no longer name', async () => {
+		for (const [name, value] of [
+			['data-dir', '/var/lib/etcd'],
+			['variables', '/etc/default/etcd'],
+		]) {
+			const { run } = await diagnoseOnce({ recording: readRecording(`settings/${name}`) });
+			const [change] = findChanges(run?.report.causes?.[0].steps ?? []);
+			assert.deepEqual(
+				change['edits'].map(edit => [edit.kind, edit.value]),
+				[['add', value]],
+			);
+		}
+	});
 
 	it('have the words of their edit', async () => {
 		const [first] = await stepsOf('etcd-1-001');
