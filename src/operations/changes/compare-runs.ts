@@ -24,6 +24,8 @@ export interface Comparison {
 	readonly harmful: readonly ExplainedCause[];
 	/** The fault that the change was to cure, if it is still there. */
 	readonly uncured: ExplainedCause | undefined;
+	/** That fault asks for no change any more, and nothing that it concerns fails. Its last errors can stay in a log for minutes. */
+	readonly isOnlyReported: boolean;
 }
 
 export function readBaseline(run: Seen): Baseline {
@@ -55,14 +57,21 @@ export function compareRuns(before: Baseline, run: Seen, fault?: Fault): Compari
 	});
 	const { causes } = explain(run.report);
 	const newCauses = causes.filter(cause => !isNoise(cause) && !before.causes.includes(cause.because));
+	const uncured = fault && causes.find(cause => isSameFault(cause, fault));
 	return {
 		lost,
 		gained: before.failing.filter(({ id }) => now.get(id)?.state === 'works'),
 		starting: before.failing.filter(({ id }) => now.get(id)?.state === 'starting'),
 		newCauses,
 		harmful: newCauses.filter(cause => concernsWorking(cause, before)),
-		uncured: fault && causes.find(cause => isSameFault(cause, fault)),
+		uncured,
+		isOnlyReported: uncured !== undefined && findChanges(uncured.steps).length === 0 && !hasFailingPart(uncured, parts),
 	};
+}
+
+function hasFailingPart({ findings }: ExplainedCause, parts: readonly SeenPart[]): boolean {
+	const subjects = findings.map(({ subject }) => subjectKey(subject));
+	return parts.some(({ subject, state }) => state !== 'works' && subject !== undefined && subjects.includes(subject));
 }
 
 export function isWorse({ lost, harmful }: Comparison): boolean {

@@ -21,16 +21,18 @@ export const compareMs = 150_000;
 /** Decides by the latest comparison. `waited` is the share of the time to settle that has passed. */
 export function judgeTrial(comparison: Comparison, waited: number): TrialVerdict {
 	const isSettled = waited >= 1;
-	const { lost, gained, starting, newCauses, uncured } = comparison;
+	const { lost, gained, starting, newCauses, uncured, isOnlyReported } = comparison;
 	if (isWorse(comparison)) {
 		// A cause that still points at a line of a file after the restart does not end by itself.
 		const isFinal = waited >= 1 / 3 && lost.length > 0 && comparison.harmful.some(({ location }) => location);
 		return { decision: isSettled || isFinal ? 'put-back' : 'wait', reported: describeHarm(comparison) };
 	}
 	// The errors in a log outlast their fault, so a part that works again counts for more.
-	if (uncured && !(isSettled && gained.length > 0)) {
-		const reported = t('The change did not fix the fault. {0}', describeCause(uncured));
-		return { decision: isSettled ? 'put-back' : 'wait', reported };
+	if (uncured && !isSettled) {
+		return { decision: 'wait', reported: describeStanding(uncured) };
+	}
+	if (uncured && gained.length === 0 && !isOnlyReported) {
+		return { decision: 'put-back', reported: t('The change did not fix the fault. {0}', describeCause(uncured)) };
 	}
 	const [next] = newCauses.filter(({ certainty }) => certainty !== 'open');
 	if (starting.length > 0 && !next && !isSettled) {
@@ -39,9 +41,14 @@ export function judgeTrial(comparison: Comparison, waited: number): TrialVerdict
 	const sentences = [
 		t('Nothing got worse.'),
 		...(gained.length > 0 ? [t('Working again: {0}.', listNames(gained))] : []),
+		...(uncured ? [describeStanding(uncured)] : []),
 		...(next ? [t('Next fault: {0}.', next.because)] : []),
 	];
 	return { decision: 'keep', reported: sentences.join(' ') };
+}
+
+function describeStanding({ because }: ExplainedCause): string {
+	return t('The diagnosis still shows the fault: {0}.', because);
 }
 
 function describeHarm({ lost, harmful, newCauses }: Comparison): string {

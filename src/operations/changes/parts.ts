@@ -4,7 +4,8 @@ import type { Report } from '../../engine/report.ts';
 import { conditionOf, isUnhealthy, type Condition } from '../../host/analysis/condition.ts';
 import { componentIn, machinesOf, nodeSubject, type Machine } from '../../host/analysis/machine.ts';
 import { endpointsOfService, isEndpointReady } from '../../kubernetes/analysis/endpoints.ts';
-import { findLastRenewal } from '../../kubernetes/analysis/leases.ts';
+import { findLastRenewal, isRenewedWithin } from '../../kubernetes/analysis/leases.ts';
+import { findByName } from '../../kubernetes/analysis/lookup.ts';
 import { readyPodsOf } from '../../kubernetes/analysis/recovery.ts';
 import { acceptsWrites } from '../../kubernetes/analysis/state.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -141,20 +142,30 @@ function partsOfNodes(facts: Partial<Facts>, machines: readonly Machine[]): Seen
 		const { name } = node.metadata;
 		const host = machines.find(({ state }) => state.nodeName === name)?.state;
 		const startedAt = (host && componentIn(host, 'kubelet', 'k3s')?.process?.startedAt) ?? 0;
-		const renewedAt = findLastRenewal(leases.get(`kube-node-lease/${name}`) ?? []);
+		const own = leases.get(`kube-node-lease/${name}`) ?? [];
+		const renewedAt = findLastRenewal(own);
 		const isReady = conditionOfObject(node, 'Ready')?.status === 'True';
-		const state = isReady && renewedAt > 0 && renewedAt < startedAt ? 'starting' : stateIf(isReady);
+		const isNew = isReady && renewedAt > 0 && renewedAt < startedAt;
+		const state = isNew ? 'starting' : stateIf(isReady && !own.some(lease => hasLapsed(lease, facts)));
 		return { ...describeObject('v1', 'Node', node), list: 'nodes', state };
 	});
 }
 
+/** The grace period of the node controller before Kubernetes 1.32. */
+const lapseMs = 40_000;
+
+function hasLapsed(lease: KubeObject, { leases, now = 0 }: Partial<Facts>): boolean {
+	return leases !== undefined && !isRenewedWithin(leases, lease, now, lapseMs);
+}
+
 const workloadKinds = { deployments: 'Deployment', statefulSets: 'StatefulSet', daemonSets: 'DaemonSet' } as const;
 
-/** Without writes, the status of an object is that of the past. */
+/** Without writes or without a controller manager, the status of an object is that of the past. */
 function readObjects(facts: Partial<Facts>): SeenParts {
 	const parts: SeenPart[] = [];
 	const lists: string[] = [];
-	if (!acceptsWrites(facts)) {
+	const ofManager = facts.leases && findByName(facts.leases, 'kube-system', 'kube-controller-manager');
+	if (!acceptsWrites(facts) || (ofManager && hasLapsed(ofManager, facts))) {
 		return { parts, lists };
 	}
 	for (const list of ['deployments', 'statefulSets', 'daemonSets'] as const) {

@@ -29,13 +29,9 @@ export function describeTrialStop({ stopped, restored, failures, hasKept }: Tria
 	if (failures.length === 0) {
 		return restored > 0 ? [t('The old state was put back.'), ...kept] : hasKept ? kept : [t('No changes were made.')];
 	}
-	const hasTimer = failures.some(({ step }) => step.action.kind === 'ssh');
 	return [
 		t('The old state could not be put back completely.'),
 		...failures.map(({ step, reported }) => t('"{0}" failed: {1}', step.title, reported)),
-		...(hasTimer
-			? [t('A host that gets no confirmation puts the old state back by itself. Diagnose again in a few minutes.')]
-			: []),
 		...kept,
 	];
 }

@@ -4,7 +4,7 @@ import { t } from '../../../base/localize.ts';
 import { sleep } from '../../../base/node/wait.ts';
 import { compareRuns, readBaseline } from '../../changes/compare-runs.ts';
 import type { Baseline, DiagnoseAction, PlanDiagnosis } from '../../changes/diagnosis-shape.ts';
-import { judgeTrial, settleMs } from '../../changes/judge-trial.ts';
+import { compareMs, judgeTrial, settleMs } from '../../changes/judge-trial.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 
 /** An older diagnosis is repeated before the first change, because the question can stay open for hours. Quorum default. */
@@ -44,7 +44,10 @@ export function diagnoseExecutor(
 		for (;;) {
 			const waitedMs = clock.now() - since;
 			const run = await read(step);
-			const waited = waitedMs / (runsKubernetes(run, baseline) ? settleMs.kubernetes : settleMs.etcd);
+			const tookMs = clock.now() - since - waitedMs;
+			// The time limit of the step would put back even what this diagnosis lets stay.
+			const isLast = waitedMs + 2.5 * tookMs > compareMs;
+			const waited = isLast ? 1 : waitedMs / (runsKubernetes(run, baseline) ? settleMs.kubernetes : settleMs.etcd);
 			const { decision, reported } = judgeTrial(compareRuns(baseline, run, mustCure ? fault : undefined), waited);
 			if (decision === 'put-back') {
 				throw new ExpectedError(reported);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { findChanges } from '../../../../src/model/changes/find-changes.ts';
 import { clusterOfRun } from '../../../../src/operations/changes/cluster-of-run.ts';
 import { compareRuns, faultOf, readBaseline } from '../../../../src/operations/changes/compare-runs.ts';
+import { judgeTrial } from '../../../../src/operations/changes/judge-trial.ts';
 import { isCluster } from '../../../../src/operations/plan.ts';
 import { diagnoseExecutor } from '../../../../src/operations/run/changes/diagnose-executor.ts';
 import { findComponent, judgeRecorded } from '../../../support/judged-drills.ts';
@@ -12,12 +13,12 @@ function runOf(name: string, edit?: (facts) => unknown) {
 	return { report, collected: { facts, gaps: {} }, causes };
 }
 
-/** Each diagnosis takes 10 s. The last run repeats. */
-async function compare(before, after, { cures = false, when = 'after', ageMs = 0 } = {}) {
+/** The last run repeats. */
+async function compare(before, after, { cures = false, when = 'after', ageMs = 0, takesMs = 10_000 } = {}) {
 	const baseline = readBaseline(before);
 	let [now, count] = [baseline.at + ageMs, 0];
 	const diagnose = async () => {
-		now += 10_000;
+		now += takesMs;
 		return after[Math.min(count++, after.length - 1)];
 	};
 	const fault = cures && faultOf(before.causes[0], findChanges(before.causes[0].steps));
@@ -75,6 +76,38 @@ describe('The diagnosis after a change', function () {
 		assert.equal(fix.isKept, false);
 		assert.match(fix.reported, /^The change did not fix the fault/);
 		assert.equal((await compare(wrongFlag, [wrongFlag])).isKept, true);
+	});
+
+	it('keeps a fix of which only old errors are left, but not while the component stays down', () => {
+		const decide = run => {
+			const causes = run.report.causes.map(cause => ({ ...cause, steps: [] }));
+			const after = { ...run, report: { ...run.report, causes } };
+			const comparison = compareRuns(readBaseline(run), after, faultOf(run.causes[0], []));
+			assert.deepEqual([comparison.uncured?.cause, comparison.gained], [run.causes[0].cause, []]);
+			return [0.5, 1].map(waited => judgeTrial(comparison, waited).decision);
+		};
+		assert.deepEqual(decide(runOf('nodes/copy')), ['wait', 'keep']);
+		assert.deepEqual(decide(wrongFlag), ['wait', 'put-back']);
+	});
+
+	it('decides before the time limit of its step if each diagnosis is slow', async () => {
+		assert.equal((await compare(wrongFlag, [wrongFlag], { cures: true, takesMs: 45_000 })).count, 2);
+	});
+
+	it('does not blame the repair of the controller manager for the status that it brings up to date', () => {
+		const lostAfter = (edit: (lease) => unknown) => {
+			const before = runOf('kubeadm-2-004/ssh', facts => facts.leases.objects.forEach(edit));
+			const after = runOf('kubeadm-2-004/ssh', ({ nodes, deployments }) => {
+				nodes.objects.forEach(({ status }) => (status.conditions = [{ type: 'Ready', status: 'Unknown' }]));
+				deployments.objects.forEach(({ status }) => (status.readyReplicas = 0));
+			});
+			return compareRuns(readBaseline(before), after).lost.map(({ name }) => name);
+		};
+		const lapse = ({ metadata, spec }) => {
+			if (metadata.name !== 'kube-scheduler') spec.renewTime = '2020-01-01T00:00:00Z';
+		};
+		assert.match(lostAfter(() => undefined).join(), /Node.*Deployment/);
+		assert.deepEqual(lostAfter(lapse), []);
 	});
 
 	it('does not take a host that cannot be read for one that works', async () => {

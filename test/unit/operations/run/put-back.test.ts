@@ -97,10 +97,10 @@ describe('A plan of changes', () => {
 		assert.deepEqual(describeTrialStop(end), ['No changes were made.']);
 	});
 
-	it('goes on if one way back fails, and says that the host will do it', async () => {
+	it('goes on if one way back fails, and names it', async () => {
 		const { end, did, journal } = await run(twoTrials(), { last: failing('Worse.'), 'undo c': failing('No route.') });
 		assert.equal(did.at(-1), 'undo b');
-		assert.match(describeTrialStop(end).join(' '), /"Put back c" failed: No route\. A host .* by itself/);
+		assert.match(describeTrialStop(end).join(' '), /"Put back c" failed: No route\./);
 		assert.equal(planUndo(journal, 0).steps.length, 2);
 	});
 
