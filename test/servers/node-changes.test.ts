@@ -281,6 +281,33 @@ describe('A change to a host with etcd under systemd', function () {
 		}
 	});
 
+	it('is made on this node without SSH, and counts the votes from there', async () => {
+		const script = join(import.meta.dirname, '..', 'support', 'edit-this-node.ts');
+		const append = (line: string) =>
+			first.run(`XDG_STATE_HOME=/run/state ${process.execPath} ${script} ${path} ${line} 2>&1 || true`);
+		await first.run('systemctl stop ssh');
+		assert.match(await append(fatal('').trim()), /^put-back: .*cannot assign requested address/m);
+		await assertOldState(first);
+		assert.match(await append(harmless('').trim()), /^completed/m);
+		assert.equal(await read(first), harmless(originals.get(first)));
+		await third.run('systemctl stop etcd');
+		await Promise.all([first, second].map(awaitVote));
+		assert.match(await append('ETCD_MAX_SNAPSHOTS=7'), /would lose quorum without the member on etcd-1/);
+	});
+
+	it('puts back no quota that is below the size of the database', async () => {
+		const small = `${originals.get(first)}ETCD_QUOTA_BACKEND_BYTES=2000000\n`;
+		await first.run(`cat >${path}; systemctl restart etcd`, small);
+		const run = await changes.diagnose();
+		const raise = (text: string) => text.replace('=2000000', '=2000000000');
+		const plan = await changes.plan(run, [await changes.edit(run, first, path, raise)]);
+		await changes.complete(plan);
+		for (const key of ['a', 'b', 'c']) await cluster.etcdctl(`put /large/${key}`, { input: 'x'.repeat(1_000_000) });
+		await until(first, '[ "$(stat -c %s $(find /var/lib -path "*/member/snap/db"))" -gt 2000000 ]');
+		assert.match((await changes.undo(plan)).reported, /larger than its old space quota/);
+		assert.equal(await read(first), raise(small));
+	});
+
 	it('counts the votes of a cluster that requires a password', async () => {
 		for (const args of ['user add root:secret', 'role add root', 'user grant-role root root', 'auth enable']) {
 			await cluster.etcdctl(args);

@@ -33,7 +33,12 @@ export async function openChanges(machines: Machines) {
 	const folder = join(machines.dir, 'state');
 	process.env['XDG_STATE_HOME'] = machines.dir;
 	const hosts = machines.hosts.map(({ name }) => ({ ssh: parseDestination(name, config) }));
-	const target = { name: 'lab', isProduction: false, nodes: { kind: 'ssh', hosts }, timeoutMs: 10_000 };
+	return changesOf({ kind: 'ssh', hosts }, folder);
+}
+
+/** `folder` gets the journals. */
+export function changesOf(nodes, folder: string) {
+	const target = { name: 'lab', isProduction: false, nodes, timeoutMs: 10_000 };
 	const diagnose = () => diagnoseTarget(target, signal);
 	return {
 		folder,

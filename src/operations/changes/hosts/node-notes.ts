@@ -6,9 +6,18 @@ import { backupFolder, type NodeService, type NodeWork } from './node-action.ts'
 import { describeOutage } from './votes.ts';
 
 /** What the work on a host interrupts. */
-export function listInterruptions(work: NodeWork, state: HostState): string[] {
+export function listInterruptions(work: NodeWork, state: HostState, replacesPods: boolean): string[] {
 	const restarted = work.services.filter(({ worked, action }) => worked && action === 'restart');
-	return restarted.flatMap(service => [describeRestart(service, work), ...describeUnread(service, work, state)]);
+	return [
+		...(replacesPods ? describeReplacedPods(work) : restarted.map(service => describeRestart(service, work))),
+		...restarted.flatMap(service => describeUnread(service, work, state)),
+	];
+}
+
+function describeReplacedPods({ name, votes }: NodeWork): string[] {
+	const outage = votes && describeOutage(votes);
+	const pods = t('The edit changes how the kubelet on {0} finds or runs its pods, so they can stop or restart.', name);
+	return outage === undefined ? [pods] : [pods, outage];
 }
 
 function describeRestart({ component, pod }: NodeService, { name, member, votes }: NodeWork): string {

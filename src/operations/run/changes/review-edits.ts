@@ -7,6 +7,7 @@ import { readNode, type NodeSetup } from '../../../host/state/node.ts';
 import { addStoredMembers } from '../../../host/state/stored-members.ts';
 import { listEditWarnings } from '../../changes/edit-warnings.ts';
 import { findMachine, type EditedHost, type FileEdit } from '../../changes/edited-host.ts';
+import { changesPodSettings } from '../../changes/hosts/member-effects.ts';
 import { findFormerQuota } from '../../changes/lasting-etcd.ts';
 import { findLastingChange } from '../../changes/lasting-settings.ts';
 import { lintEdit } from '../../changes/lint-edit.ts';
@@ -15,6 +16,8 @@ export interface EditReview {
 	readonly warnings: readonly string[];
 	/** The host as the new texts set it up. It can contain secrets. */
 	readonly setup: NodeSetup;
+	/** The kubelet ends or replaces its pods with the new settings. */
+	readonly replacesPods: boolean;
 	/** etcd's old space quota, if the edits raise it. */
 	readonly formerQuotaBytes?: number;
 }
@@ -42,6 +45,7 @@ export async function reviewEdits(
 	return {
 		warnings: [...errors, ...listEditWarnings(edited)],
 		setup: after,
+		replacesPods: changesPodSettings(before, after),
 		...(formerQuotaBytes !== undefined && { formerQuotaBytes }),
 	};
 }

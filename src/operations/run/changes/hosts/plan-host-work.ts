@@ -61,11 +61,12 @@ export async function planHostWork(
 	const changes = { machine, edits, others };
 	const services = listServices(changes);
 	const review = edits.length > 0 ? await reviewEdits(shell, { host: name, edits }, planning.run) : undefined;
-	const obstacle = mayStartMember(changes, services) ? findStartObstacle(name, planning.run, review?.setup) : undefined;
+	const restarts = { services, replacesPods: review?.replacesPods === true };
+	const obstacle = mayStartMember(changes, restarts) ? findStartObstacle(name, planning.run, review?.setup) : undefined;
 	if (obstacle !== undefined) {
 		throw new ExpectedError(obstacle);
 	}
-	const survey = mayInterruptMember(changes, services) ? await planning.surveyVotes(login) : undefined;
+	const survey = mayInterruptMember(changes, restarts) ? await planning.surveyVotes(login) : undefined;
 	const salt = randomBytes(16).toString('hex');
 	const work: NodeWork = {
 		...describeWork(changes, services, planning),
@@ -84,7 +85,7 @@ export async function planHostWork(
 			before: hideSecrets({ host: name, path }, before),
 			after: texts[index]?.text ?? '',
 		})),
-		notes: [...(review?.warnings ?? []), ...listInterruptions(work, state)],
+		notes: [...(review?.warnings ?? []), ...listInterruptions(work, state, restarts.replacesPods)],
 		isDown: isDown(work, survey),
 		isRunning: services.some(({ component }) => componentIn(state, component)?.process),
 		isLeader: survey?.isLeader ?? false,
