@@ -59,7 +59,7 @@ describe('A change to a host with etcd under systemd', function () {
 			await host.run(`systemctl start ssh; systemctl stop 'quorum-put-back-*'`);
 			const isChanged = (await read(host)) !== originals.get(host);
 			if (isChanged) await host.run(`cat >${path}`, originals.get(host));
-			await host.run(`systemctl reset-failed etcd; systemctl --no-block ${isChanged ? 'restart' : 'start'} etcd`);
+			await host.run(`systemctl reset-failed; systemctl --no-block ${isChanged ? 'restart' : 'start'} etcd`);
 		}
 		await Promise.all(hosts.map(host => until(host, 'systemctl is-active etcd').then(() => awaitVote(host))));
 	});
@@ -199,7 +199,7 @@ describe('A change to a host with etcd under systemd', function () {
 		await third.run('systemctl stop etcd');
 		await Promise.all([first, second].map(awaitVote));
 		const pid = await pidOf(first);
-		const refusal = /would lose quorum without the member on etcd-1\. Not voting: etcd-3\. Repair/;
+		const refusal = /would lose quorum without the member on etcd-1\. Not voting: etcd-3 \(\S+\)\. Repair/;
 		assert.match((await changes.run(approved)).reported, refusal);
 		const run = await changes.diagnose();
 		await assert.rejects(changes.plan(run, [await changes.edit(run, first, path, harmless)]), refusal);

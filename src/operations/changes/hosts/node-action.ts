@@ -60,6 +60,8 @@ const work = v.object({
 	mayRestartKubelet: flag,
 	/** The kubelet sees a change behind a link only when it lists its folder again. */
 	hasLinks: flag,
+	/** The kubelet ends or replaces its pods with the new settings. */
+	replacesPods: flag,
 	/** Missing if a lost connection leaves nothing to put back. */
 	timerSeconds: v.exactOptional(number),
 	/** Set if the work can interrupt a member of etcd. */

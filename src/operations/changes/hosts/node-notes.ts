@@ -6,10 +6,10 @@ import { backupFolder, type NodeService, type NodeWork } from './node-action.ts'
 import { describeOutage } from './votes.ts';
 
 /** What the work on a host interrupts. */
-export function listInterruptions(work: NodeWork, state: HostState, replacesPods: boolean): string[] {
+export function listInterruptions(work: NodeWork, state: HostState): string[] {
 	const restarted = work.services.filter(({ worked, action }) => worked && action === 'restart');
 	return [
-		...(replacesPods ? describeReplacedPods(work) : restarted.map(service => describeRestart(service, work))),
+		...(work.replacesPods ? describeReplacedPods(work) : restarted.map(service => describeRestart(service, work))),
 		...restarted.flatMap(service => describeUnread(service, work, state)),
 	];
 }

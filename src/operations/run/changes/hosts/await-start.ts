@@ -27,6 +27,8 @@ const questionMs = 3000;
 /** Quorum defaults: how long a host may be unreachable, and how long other components get to follow. */
 const silenceMs = 30_000;
 const bystanderMs = 60_000;
+/** A kubelet is healthy before it has ended the pods that it no longer wants. Quorum default. */
+const replaceMs = 20_000;
 
 /**
  * Waits for the new processes. Throws `ExpectedError` if a component fails that worked before. For another one, it returns the
@@ -82,14 +84,15 @@ async function askMember(
 
 /** They lose their connection or their lease, and the diagnosis must not take that for a new fault. */
 async function awaitBystanders(first: HostState, start: Start): Promise<void> {
-	const { work, signal } = start;
+	const { work, signal, since } = start;
 	for (let state = first; state.now - first.now < bystanderMs && !signal.aborted; state = await readAgain(start)) {
 		const now = state;
 		const waiting = now.components.filter(one => work.bystanders.includes(one.component) && !works(one, now));
-		if (waiting.length === 0) {
+		if (waiting.length === 0 && !(work.replacesPods && state.now - since < replaceMs)) {
 			return;
 		}
-		start.tell(t('Waiting for {0} on {1}.', waiting.map(({ component }) => component).join(', '), work.name));
+		const names = (waiting.length > 0 ? waiting : work.services).map(({ component }) => component);
+		start.tell(t('Waiting for {0} on {1}.', names.join(', '), work.name));
 	}
 }
 

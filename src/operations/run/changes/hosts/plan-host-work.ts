@@ -72,6 +72,7 @@ export async function planHostWork(
 		...describeWork(changes, services, planning),
 		...quotaOf(review),
 		...(survey && withMember(survey, services, changes)),
+		replacesPods: restarts.replacesPods,
 		salt,
 		files: await readFiles(login, changes, salt),
 	};
@@ -85,7 +86,7 @@ export async function planHostWork(
 			before: hideSecrets({ host: name, path }, before),
 			after: texts[index]?.text ?? '',
 		})),
-		notes: [...(review?.warnings ?? []), ...listInterruptions(work, state, restarts.replacesPods)],
+		notes: [...(review?.warnings ?? []), ...listInterruptions(work, state)],
 		isDown: isDown(work, survey),
 		isRunning: services.some(({ component }) => componentIn(state, component)?.process),
 		isLeader: survey?.isLeader ?? false,
@@ -97,7 +98,7 @@ function describeWork(
 	{ machine: { name, state }, edits, others }: HostChanges,
 	services: readonly NodeService[],
 	{ planId, timerSeconds }: HostPlanning,
-): Omit<NodeWork, 'salt' | 'files'> {
+): Omit<NodeWork, 'replacesPods' | 'salt' | 'files'> {
 	const works = others.map(workOf);
 	const hasOldState = edits.length > 0 || others.some(({ kind }) => kind !== 'run-service');
 	const texts = [...edits.map(({ after }) => after), ...state.files.map(({ text }) => text)];
