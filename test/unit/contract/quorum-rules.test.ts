@@ -5,6 +5,7 @@ import quorumAtRisk from '../../../src/etcd/checks/membership/quorum-at-risk.ts'
 import quorumLost from '../../../src/etcd/checks/membership/quorum-lost.ts';
 import { remediationRules } from '../../../src/kubernetes/cluster-api/remediation.ts';
 import type { Facts, Reply } from '../../../src/model/facts.ts';
+import { findVoteObstacle } from '../../../src/operations/changes/hosts/votes.ts';
 import { assertQuorum, type MemberState } from '../../../src/operations/cluster-state.ts';
 import { removeMemberPlan } from '../../../src/operations/maintenance/members.ts';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
@@ -118,6 +119,20 @@ describe('With one to five voters', () => {
 
 	rule('a further voter is removed only if a majority stays', (members, { hasQuorum }) => {
 		assertAllowed(hasQuorum, () => removeMemberPlan(stateOf({ members: [...members, memberOf(8)] }), 'm8'), /quorum/);
+	});
+
+	rule('a change restarts a voter only if a majority stays, or if all others vote', (members, attendance) => {
+		const { voters, present, quorum, hasQuorum } = attendance;
+		const [own, ...others] = members.slice(0, present).map(({ id }) => ({ id, hasLeader: hasQuorum }));
+		const condition = {
+			name: 'm0',
+			ownId: members[0].id,
+			voters: members.slice(0, voters),
+			ignored: [],
+			mayVote: true,
+		};
+		const obstacle = findVoteObstacle(condition, { isRunning: present > 0, own, others });
+		assert.equal(obstacle !== undefined, present === quorum && present < voters);
 	});
 
 	rule('only the files of a majority have every write', (members, { hasQuorum }) => {

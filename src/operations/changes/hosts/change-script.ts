@@ -99,7 +99,8 @@ function prelude(work: NodeWork): string {
 	const accessCalls = access.map(({ path, isRecursive }) =>
 		shellCommand(['access_of', path, isRecursive ? '' : '-maxdepth 0']),
 	);
-	const fitsQuota = quota && `[ "$(${shellCommand(['stat', '-L', '-c', '%s', quota.database])} || echo 0)" -le ${quota.bytes} ]`;
+	const fitsQuota =
+		quota && `[ "$(${shellCommand(['stat', '-L', '-c', '%s', quota.database])} || echo 0)" -le ${quota.bytes} ]`;
 	return `trap '' HUP INT PIPE
 umask 077
 [ "$(uname -n)" = ${shellCommand([hostname])} ] || exit ${refusals.otherHost}

@@ -29,7 +29,9 @@ function listPodSettings({ manifestFolder, nodeName, runtime, components, files 
 		manifestFolder,
 		nodeName,
 		runtime?.socket,
-		Object.entries(flags).filter(([flag]) => podFlag.test(flag)).toSorted(),
+		Object.entries(flags)
+			.filter(([flag]) => podFlag.test(flag))
+			.toSorted(),
 		configs.flatMap(({ text }) => text.match(/\w*cgroup\w*"?\s*[:=]\s*\S+/gi) ?? []),
 	];
 }

@@ -166,7 +166,10 @@ async function restore(job: Job): Promise<void> {
 	}
 	if (ran.code === refusals.quota) {
 		throw new ExpectedError(
-			t('The database on {0} is larger than its old space quota, so nothing was put back. Edit the file instead, and keep the new quota.', work.name),
+			t(
+				'The database on {0} is larger than its old space quota, so nothing was put back. Edit the file instead, and keep the new quota.',
+				work.name,
+			),
 		);
 	}
 	outputOf(work.name, ran);
