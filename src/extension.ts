@@ -23,6 +23,7 @@ import { registerLanguage } from './vscode/language/index.ts';
 import { registerLanguageModelTools } from './vscode/assistant/language-model-tools.ts';
 import { registerLiveDiagnostics } from './vscode/findings/live-diagnostics.ts';
 import { Log } from './vscode/log.ts';
+import { registerNodeFiles } from './vscode/nodes/edit/index.ts';
 import { watchInterruptedPlans } from './vscode/operations/interrupted-plans.ts';
 import { registerSnapshotSchedule } from './vscode/operations/snapshot-schedule.ts';
 import { registerCommands } from './vscode/register-commands.ts';
@@ -105,6 +106,7 @@ export function activate(context: ExtensionContext): Api {
 		registerLanguage(app),
 		registerLanguageModelTools(app),
 		registerEditors(app),
+		registerNodeFiles(app),
 		registerStatusBar(app),
 		registerClusterPages(app),
 		registerSnapshotSchedule(app),

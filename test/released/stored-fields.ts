@@ -8,6 +8,7 @@ import { runFormat } from '../../src/report/run-format.ts';
 import { snapshotFormat } from '../../src/storage/analysis/snapshot-format.ts';
 import { knownMembersFormat } from '../../src/vscode/clusters/cluster-store.ts';
 import { favoritesFormat } from '../../src/vscode/kubernetes/favorites.ts';
+import { nodeDraftFormat } from '../../src/vscode/nodes/edit/draft-store.ts';
 
 const formats = {
 	connection: connectionFormat,
@@ -17,6 +18,7 @@ const formats = {
 	keptKey: keptKeyFormat,
 	knownMembers: knownMembersFormat,
 	lock: lockFormat,
+	nodeDraft: nodeDraftFormat,
 	recording: recordingFormat,
 	run: runFormat,
 	snapshot: snapshotFormat,

@@ -136,6 +136,11 @@ export const secretsInFiles: Readonly<Record<string, readonly SecretForm[]>> = {
 		['httpGet:\n  path: /livez?key=§&verbose'],
 		['# - --initial-cluster-token=§\nname: etcd # the password is §'],
 	],
+	'/etc/kubernetes/manifests/broken.yaml': [
+		['env:\n\t- value: §\n\t  name: API_TOKEN\n- value: "50"\n  name: GOGC', phrase],
+		['env: [\n- name: API_TOKEN\n  value: "§"\n- name: GOGC\n  value: "50"', phrase],
+		['command: [\n- --initial-cluster-token=§\n- --name=cp-1', "a'zq9;b=zq9"],
+	],
 	'/var/lib/kubelet/config.json': [
 		['{ "env": [{ "name": "DB_PASSWORD", "value": "§" }, { "name": "GOGC", "value": "50" }] }', phrase],
 	],

@@ -32,7 +32,10 @@ export function hideSecrets(file: NodeFile, text: string, original: string = tex
 		return replaceSecrets(text, known);
 	}
 	const found = secretsOf(file, text).map((secret, index): Secret => {
-		const same = known.filter(({ value, placeholder }) => secret.value === value || secret.value === placeholder);
+		if (secret.value.replace(anyPlaceholder, '') === '') {
+			return { ...secret, placeholder: secret.value };
+		}
+		const same = known.filter(({ value }) => value === secret.value);
 		const match = same.find(({ placeholder }) => placeholder === secret.placeholder) ?? same[0];
 		return { ...secret, placeholder: match?.placeholder ?? `__secret_new_${index + 1}__` };
 	});
@@ -60,6 +63,11 @@ export function restoreSecrets(file: NodeFile, edited: string, original: string)
 				t('Line {0} has {1}, which hides a value in a read-only view. Enter the real value.', index + 1, mask),
 			);
 		}
+		if (hasNewSecret(line) && !original.includes(line)) {
+			throw new ExpectedError(
+				t('Line {0} had a secret that you typed, and Quorum stores none. Enter it again.', index + 1),
+			);
+		}
 		const unknown = line.match(/\w+/g)?.find(word => remains.test(word) && !oldWords.has(word) && !values.has(word));
 		if (unknown !== undefined) {
 			throw new ExpectedError(
@@ -83,7 +91,7 @@ function secretsOf({ host, path }: NodeFile, text: string): Secret[] {
 	const counts = new Map<string, number>();
 	return findSecretSpans(path, text).map((span, index, spans) => {
 		const before = text.slice(Math.max(spans[index - 1]?.[1] ?? 0, span[0] - 200), span[0]);
-		const name = before.match(/[\w-]{2,}/g)?.findLast(word => word !== 'value') ?? '';
+		const name = before.match(/[\w-]{2,}(?::\/\/)?/g)?.findLast(word => word !== 'value' && !word.endsWith('/')) ?? '';
 		const count = (counts.get(name) ?? 0) + 1;
 		counts.set(name, count);
 		const tag = shortHash([host, path, name, count].join('\n'));

@@ -4,7 +4,7 @@ import { writtenScalars, type WrittenScalar } from '../../config/parse/yaml/yaml
 
 /** Where a configuration file has secrets, in the order of the text. No span has a line break or the indentation of a line. */
 export function findSecretSpans(path: string, text: string): Span[] {
-	const scalars = /\.(?:ya?ml|json)$/.test(path) ? scalarsOf(text) : undefined;
+	const scalars = /\.(?:ya?ml|json)$/i.test(path) ? scalarsOf(text) : undefined;
 	const spans = [...removedSpans(text), ...(scalars ? namedScalars(text, scalars) : assignedValues(text))];
 	const isSecret = new Uint8Array(text.length);
 	for (const [start, end] of spans) {
@@ -86,9 +86,14 @@ const assignments = [
 	// systemd has the name inside the quotes.
 	/"(\w{1,100})=((?:\\[^]|[^"\\]){0,8000})"/dg,
 	/^[ \t#]{0,80}(?:export |Environment=)?(\w{1,100})=([^\s"']\S*)/dgm,
+	// YAML that cannot be parsed, which is a usual reason to edit a file.
+	/^[ \t-]{0,80}--(\w[\w.-]{0,100})=(\S*[^\s\\])/dgm,
+	/^[ \t-]{0,80}(\w[\w.-]{0,100}):[^\S\r\n]{1,8}["']?([^\s"'|>{[].*?)["']?\r?$/dgm,
+	/\bname:\s{1,8}["']?([\w.-]{1,100})["']?\s{1,80}value:[^\S\r\n]{1,8}["']?([^\s"'|>].*?)["']?\r?$/dgm,
+	/(?<=- )(?=value:.*\r?\n\s{1,80}name:\s{1,8}["']?([\w.-]{1,100}))value:[^\S\r\n]{1,8}["']?([^\s"'|>].*?)["']?\r?$/dgm,
 ];
 
-/** `namedScalars` for units, environment files and TOML. */
+/** `namedScalars` for other files. */
 function assignedValues(text: string): Span[] {
 	return assignments
 		.flatMap(pattern => [...text.matchAll(pattern)])

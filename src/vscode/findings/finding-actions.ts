@@ -8,6 +8,7 @@ import { findFixAction } from './fix-action.ts';
 import { restoreActions } from './restore-actions.ts';
 import type { SessionRun } from '../session.ts';
 import { logActions } from '../objects/log-actions.ts';
+import { listEditActions } from '../nodes/edit/editable-files.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
 import { hostFilesOf } from '../../host/host-files.ts';
 
@@ -28,6 +29,7 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 	const [first] = findings;
 	return [
 		...fixActions(run, about),
+		...listEditActions(run, about.location),
 		...logActions(run, findings),
 		...(needsNodes(run, findings) ? [{ title: t('Check the Nodes…'), command: 'quorum.checkNodes', args: [key] }] : []),
 		...(isCause ? recoverActions(run, about) : ignoreActions(run, about)),

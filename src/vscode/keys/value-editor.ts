@@ -1,10 +1,11 @@
-import { commands, languages, TextDocumentSaveReason, window, workspace, type TextDocument, type Uri } from 'vscode';
+import { commands, languages, window, workspace, type TextDocument, type Uri } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
 import { printable } from '../../storage/inspect/printable.ts';
 import type { App } from '../app.ts';
+import { onDidSaveExplicitly } from '../documents/explicit-save.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { changeKey, storedText } from './change-key.ts';
 import type { KeyTarget } from './keys-of.ts';
@@ -77,19 +78,7 @@ function register(): ValueDrafts {
 	const drafts = new ValueDrafts();
 	workspace.registerFileSystemProvider(valueScheme, drafts, { isCaseSensitive: true });
 	languages.registerCodeLensProvider({ scheme: valueScheme }, drafts);
-	const explicit = new WeakSet<TextDocument>();
-	workspace.onWillSaveTextDocument(({ document, reason }) => {
-		if (document.uri.scheme === valueScheme && reason === TextDocumentSaveReason.Manual) {
-			explicit.add(document);
-		} else {
-			explicit.delete(document);
-		}
-	});
-	workspace.onDidSaveTextDocument(document => {
-		if (explicit.delete(document)) {
-			void commands.executeCommand('quorum.editKey', document.uri);
-		}
-	});
+	onDidSaveExplicitly(valueScheme, uri => commands.executeCommand('quorum.editKey', uri));
 	return drafts;
 }
 

@@ -1,4 +1,12 @@
-import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, type TextDocument } from 'vscode';
+import {
+	CodeAction,
+	CodeActionKind,
+	Hover,
+	MarkdownString,
+	type Diagnostic,
+	type TextDocument,
+	type Uri,
+} from 'vscode';
 import { t } from '../../base/localize.ts';
 import { describeProposal } from '../../config/editor/proposal-title.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -6,17 +14,26 @@ import { commandLink, pageCommands } from '../page/command-link.ts';
 import type { FindingAction } from '../findings/finding-action.ts';
 import { actionsOf } from '../findings/finding-actions.ts';
 import { findMarked } from '../findings/live-markers.ts';
+import { draftScheme } from '../nodes/edit/schemes.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
 import { knownValueAction } from './known-value.ts';
+import { isGenerated } from './ours.ts';
 
 /** The hover has these, too. */
 const notAtLightbulb = new Set<string>([pageCommands.ignore, pageCommands.copy, pageCommands.check]);
 
-/** For the markers at the cursor: what changes the files, what repairs the cluster, one explanation, and comments to ignore them. */
-export function actionsAt(document: TextDocument, diagnostics: readonly Diagnostic[]): CodeAction[] {
+/**
+ * For the markers at the cursor: what changes the files, what repairs the cluster, one explanation, and comments to ignore them.
+ * The actions for the line of a node's file come first.
+ */
+export function actionsAt(
+	document: TextDocument,
+	diagnostics: readonly Diagnostic[],
+	ofNode: readonly FindingAction[],
+): CodeAction[] {
 	const sorted = diagnostics.toSorted((a, b) => a.severity - b.severity);
 	const repairs = sorted.flatMap(diagnostic =>
-		listLiveActions(diagnostic)
+		listLiveActions(diagnostic, document.uri)
 			.filter(({ command }) => !notAtLightbulb.has(command))
 			.map((action, index) =>
 				Object.assign(commandAction(action, diagnostic), { isPreferred: index === 0 && isChange(action) }),
@@ -25,16 +42,22 @@ export function actionsAt(document: TextDocument, diagnostics: readonly Diagnost
 	const explain = sorted
 		.slice(0, 1)
 		.map(first => commandAction({ title: t('Explain'), command: pageCommands.check, args: [checkOf(first)] }, first));
-	const ignoring = document.uri.scheme === 'quorum' ? [] : sorted.flatMap(each => ignoreAction(document, each) ?? []);
-	const known = document.uri.scheme === 'quorum' ? [] : sorted.flatMap(each => knownValueAction(document, each) ?? []);
-	return withoutRepeated([...known, ...repairs, ...explain, ...ignoring]);
+	const ignoring = isGenerated(document.uri) ? [] : sorted.flatMap(each => ignoreAction(document, each) ?? []);
+	const known = isGenerated(document.uri) ? [] : sorted.flatMap(each => knownValueAction(document, each) ?? []);
+	return withoutRepeated([
+		...known,
+		...ofNode.map(action => commandAction(action)),
+		...repairs,
+		...explain,
+		...ignoring,
+	]);
 }
 
 /** The actions for findings of a cluster as links, one line for each marker. */
-export function actionsHover(diagnostics: readonly Diagnostic[]): Hover | undefined {
+export function actionsHover(uri: Uri, diagnostics: readonly Diagnostic[]): Hover | undefined {
 	const live = diagnostics.filter(findMarked);
 	const lines = live.map(diagnostic => {
-		const actions = listLiveActions(diagnostic);
+		const actions = listLiveActions(diagnostic, uri);
 		const line = new MarkdownString();
 		for (const [index, { title, command, args }] of actions.entries()) {
 			line.appendMarkdown(index > 0 ? ' · [' : '[').appendText(title);
@@ -47,7 +70,7 @@ export function actionsHover(diagnostics: readonly Diagnostic[]): Hover | undefi
 }
 
 /** The actions of the cluster page. Here, the change of the files is first, and says what it does. */
-function listLiveActions(diagnostic: Diagnostic): FindingAction[] {
+function listLiveActions(diagnostic: Diagnostic, uri: Uri): FindingAction[] {
 	const marked = findMarked(diagnostic);
 	if (!marked) {
 		return [];
@@ -55,7 +78,8 @@ function listLiveActions(diagnostic: Diagnostic): FindingAction[] {
 	const actions = marked.findings.flatMap(finding =>
 		actionsOf(marked.run, finding).flatMap(action => (isChange(action) ? listChanges(action, finding) : [action])),
 	);
-	return withoutRepeated(actions).sort((a, b) => Number(isChange(b)) - Number(isChange(a)));
+	const useful = actions.filter(({ command }) => command !== pageCommands.editNodeFile || uri.scheme !== draftScheme);
+	return withoutRepeated(useful).sort((a, b) => Number(isChange(b)) - Number(isChange(a)));
 }
 
 /** The change of the marked file alone, and then that of all files. */
@@ -82,7 +106,7 @@ function checkOf({ code }: Diagnostic): string {
 	return String(typeof code === 'object' ? code.value : code);
 }
 
-function commandAction(from: FindingAction, diagnostic: Diagnostic): CodeAction {
+function commandAction(from: FindingAction, diagnostic?: Diagnostic): CodeAction {
 	const action = codeAction(from.title, diagnostic);
 	action.command = { title: from.title, command: from.command, arguments: [...from.args] };
 
@@ -95,8 +119,8 @@ function ignoreAction(document: TextDocument, diagnostic: Diagnostic): CodeActio
 	return edit && { ...codeAction(t('Ignore {0} here', checkOf(diagnostic)), diagnostic), edit };
 }
 
-function codeAction(title: string, diagnostic: Diagnostic): CodeAction {
+function codeAction(title: string, diagnostic: Diagnostic | undefined): CodeAction {
 	const action = new CodeAction(title, CodeActionKind.QuickFix);
-	action.diagnostics = [diagnostic];
+	action.diagnostics = diagnostic ? [diagnostic] : [];
 	return action;
 }

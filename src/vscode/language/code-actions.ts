@@ -45,7 +45,7 @@ export function quickFixesOf(
 	findings: readonly Finding[],
 ): CodeAction[] {
 	return findings.flatMap(finding => {
-		const offer = offeredFix(finding, file, { ...lintOptions(), others });
+		const offer = offeredFix(finding, file, { ...lintOptions(document.uri), others });
 		const diagnostic = diagnosticOf(finding);
 		if (!finding.fix || !offer || !diagnostic) {
 			return [];

@@ -11,7 +11,7 @@ import {
 	type TextDocument,
 } from 'vscode';
 import type { Completion } from '../../config/editor/completion-item.ts';
-import { readTargets } from '../settings.ts';
+import { targetsOf } from './file-targets.ts';
 import { isOurs } from './ours.ts';
 import type { YamlExtension } from './yaml-extension.ts';
 
@@ -38,7 +38,7 @@ export class Completions implements CompletionItemProvider {
 		}
 		const { completionsAt } = await import('../../config/editor/completion.ts');
 		const source = { path: document.uri.toString(), text: document.getText() };
-		const found = completionsAt(source, document.offsetAt(position), readTargets());
+		const found = completionsAt(source, document.offsetAt(position), targetsOf(document.uri));
 		if (!found || (found.areOfFields && this.#yaml.provides('completion', document))) {
 			return undefined;
 		}

@@ -20,7 +20,7 @@ import { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 import { VersionStatus } from './version-status.ts';
 import { YamlExtension } from './yaml-extension.ts';
-import { readTargets } from '../settings.ts';
+import { targetsOf } from './file-targets.ts';
 
 /** Features that need neither Node.js nor a cluster, and so also work in a browser. */
 export function registerEditing(
@@ -80,7 +80,7 @@ class Hovers implements HoverProvider {
 			this.#understood.of(document),
 			import('../../config/editor/hover.ts'),
 		]);
-		const hover = file && hoverAt(file, document.offsetAt(position), readTargets());
+		const hover = file && hoverAt(file, document.offsetAt(position), targetsOf(document.uri));
 		if (!hover || (hover.about === 'field' && this.#yaml.provides('hover', document))) {
 			return undefined;
 		}

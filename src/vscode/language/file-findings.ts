@@ -94,7 +94,7 @@ export class FileFindings {
 		}
 		const shown = this.#shown.get(document) ?? new rules.ShownFindings();
 		this.#shown.set(document, shown);
-		const options = lintOptions();
+		const options = lintOptions(uri);
 		const findings = shown.next(file?.source ?? { path: uri.toString(), text: document.getText() }, file, {
 			options: { ...options, targets: { ...this.#markers.versionsFor(uri.toString()), ...options.targets } },
 			compared: this.#together.of(document),

@@ -1,7 +1,8 @@
-import { DiagnosticTag, Range, type Diagnostic } from 'vscode';
+import { DiagnosticTag, Range, type Diagnostic, type Uri } from 'vscode';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { readRunSettings, readTargets } from '../settings.ts';
+import { targetsOf } from './file-targets.ts';
 import { createMarker } from './marker.ts';
 
 /** The editor strikes through what is deprecated, and fades what has no effect. */
@@ -13,8 +14,8 @@ const tags: Readonly<Partial<Record<CheckId, DiagnosticTag[]>>> = {
 	'config/kind-patch-ignored': [DiagnosticTag.Unnecessary],
 };
 
-export function lintOptions() {
-	return { settings: readRunSettings().checks, targets: readTargets(), now: Date.now() };
+export function lintOptions(uri?: Uri) {
+	return { settings: readRunSettings().checks, targets: uri ? targetsOf(uri) : readTargets(), now: Date.now() };
 }
 
 export function diagnosticOf(finding: Finding): Diagnostic | undefined {

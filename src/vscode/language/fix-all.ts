@@ -31,7 +31,7 @@ export async function fixAllIn(
 		if (document.version !== version) {
 			continue;
 		}
-		const result = file && fixFile(file, { ...lintOptions(), others: others ?? [] });
+		const result = file && fixFile(file, { ...lintOptions(document.uri), others: others ?? [] });
 		if (!result || result.fixed === 0) {
 			const invalid = file?.problems.find(({ kind }) => kind === 'invalid');
 			if (!isOnSave) {
@@ -56,7 +56,7 @@ export async function fixAllIn(
 				);
 				return;
 			}
-			if (!(await confirmRestart(document, manifests))) {
+			if (!(await confirmRestart(document, manifests, result.file.source.text))) {
 				return;
 			}
 		}

@@ -1,5 +1,7 @@
 import { CodeActionKind, Disposable, languages, workspace, type DocumentFilter } from 'vscode';
 import type { App } from '../app.ts';
+import { isOwnNodeFile } from '../nodes/edit/own-node-files.ts';
+import { draftScheme } from '../nodes/edit/schemes.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
 import { ClusterLens } from './cluster-lens.ts';
 import { registerEditing } from './editing.ts';
@@ -16,21 +18,25 @@ export function registerLanguage(app: App): Disposable {
 	return Disposable.from(
 		registerLogFindings(app.log),
 		// VS Code lists the actions of later providers first, and a fix belongs before "Explain".
-		registerForOurLanguages(registerFindingActions),
+		registerForOurLanguages(ours => registerFindingActions(ours, app)),
 		registerEditing(app, readCertificates, manifestKnowledgeOf(app)),
 		lens,
 		registerForOurLanguages(ours => registerProviders(ours, understood, lens)),
 	);
 }
 
-function registerFindingActions(ours: DocumentFilter[]): Disposable {
+function registerFindingActions(ours: DocumentFilter[], app: App): Disposable {
 	return languages.registerCodeActionsProvider(ours, {
-		async provideCodeActions(document, _range, { diagnostics, only }) {
+		async provideCodeActions(document, range, { diagnostics, only }) {
 			const marked = diagnostics.filter(isOwnMarker);
-			if (marked.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
+			const isOfNode = document.uri.scheme === draftScheme || (await isOwnNodeFile(app, document.uri));
+			if ((marked.length === 0 && !isOfNode) || (only && !only.contains(CodeActionKind.QuickFix))) {
 				return [];
 			}
-			const actions = (await import('./actions-at.ts')).actionsAt(document, marked);
+			const ofNode = isOfNode
+				? await (await import('../nodes/edit/node-actions.ts')).listFixesAt(app, document, range)
+				: [];
+			const actions = (await import('./actions-at.ts')).actionsAt(document, marked, ofNode);
 			return (await import('./code-actions.ts')).disabledIfUnsafe(document, actions);
 		},
 	});
@@ -47,7 +53,7 @@ function registerProviders(ours: DocumentFilter[], understood: Understood, lens:
 		languages.registerHoverProvider(ours, {
 			async provideHover({ uri }, position) {
 				const marked = languages.getDiagnostics(uri).filter(each => isOwnMarker(each) && each.range.contains(position));
-				return marked.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(marked);
+				return marked.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(uri, marked);
 			},
 		}),
 		languages.registerCodeLensProvider(ours, lens),

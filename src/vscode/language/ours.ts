@@ -2,6 +2,7 @@ import { Disposable, workspace, type DocumentFilter, type TextDocument, type Uri
 import { holdsConfiguration } from '../../config/analysis/config-signs.ts';
 import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit } from '../../config/analysis/relevance.ts';
 import { isYamlShaped } from '../../config/analysis/yaml-shape.ts';
+import { viewScheme } from '../nodes/edit/schemes.ts';
 
 /** Languages that VS Code or extensions assign to systemd units and environment files. */
 const inLines = ['plaintext', 'ini', 'properties', 'dotenv', 'systemd-unit-file', 'systemd-conf', 'systemd', 'env'];
@@ -18,7 +19,7 @@ const maxLines = 20_000;
 export function isOurs(document: TextDocument): boolean {
 	const { languageId, lineCount, uri } = document;
 	// A diagnosis has checked the file of a host, with the other files of that host. A preview or a log is no configuration.
-	if (uri.scheme === 'quorum' && /^\/(?:host|upgrade|control-plane|log|events)\//.test(uri.path)) {
+	if (isGenerated(uri) && /^\/(?:host|upgrade|control-plane|log|events)\//.test(uri.path)) {
 		return false;
 	}
 	if (languageId !== 'yaml' && (lineCount > maxLines || uri.scheme === 'output')) {
@@ -63,6 +64,11 @@ export function registerForOurLanguages(register: (languages: DocumentFilter[]) 
 		workspace.onDidChangeTextDocument(({ document }) => look(document)),
 		new Disposable(() => registered.forEach(each => void each.dispose())),
 	);
+}
+
+/** Whether it is a read-only document of Quorum. */
+export function isGenerated({ scheme }: Uri): boolean {
+	return scheme === 'quorum' || scheme === viewScheme;
 }
 
 /** Local files and files of the remote workspace; other schemes could access the network. */

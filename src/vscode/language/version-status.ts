@@ -1,7 +1,7 @@
 import { Disposable, languages, window, workspace, type LanguageStatusItem, type TextDocument } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { Log } from '../log.ts';
-import { readTargets } from '../settings.ts';
+import { targetsOf } from './file-targets.ts';
 import type { Understood } from './understood.ts';
 
 /** Delay after the last keystroke. */
@@ -50,7 +50,8 @@ export class VersionStatus {
 
 	async #show(document: TextDocument | undefined): Promise<void> {
 		const file = document && (await this.#understood.of(document));
-		const versions = file && (await import('../../config/editor/versions.ts')).versionsOf(file, readTargets());
+		const versions =
+			file && (await import('../../config/editor/versions.ts')).versionsOf(file, targetsOf(document.uri));
 		if (document !== window.activeTextEditor?.document) {
 			return;
 		}

@@ -44,6 +44,9 @@ function chooseMenu(cluster: string, object: ObjectReference, ownsPods: boolean)
 	if (isBackupKey(cluster)) {
 		return 'kubeObject.backup';
 	}
+	if (object.apiVersion === 'v1' && object.kind === 'Node' && !isBundleKey(cluster)) {
+		return 'kubeObject.logs.node';
+	}
 	if (ownsPods || hasLogs(object)) {
 		return 'kubeObject.logs';
 	}

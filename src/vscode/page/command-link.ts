@@ -12,6 +12,7 @@ export const pageCommands = {
 	answerPlan: 'quorum.answerPlan',
 	recover: 'quorum.recoverCluster',
 	change: 'quorum.changeFiles',
+	editNodeFile: 'quorum.editNodeFile',
 	chooseFiles: 'quorum.chooseClusterFiles',
 	allowAccess: 'quorum.allowEtcdAccess',
 	revokeAccess: 'quorum.revokeEtcdAccess',

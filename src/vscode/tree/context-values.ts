@@ -48,6 +48,7 @@ export const contextValues = [
 	'kubeObject.backup',
 	'kubeObject.cluster',
 	'kubeObject.logs',
+	'kubeObject.logs.node',
 	'kubeRow',
 	'kubeRow.etcdSet',
 	'kubeSection',

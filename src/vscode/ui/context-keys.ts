@@ -6,6 +6,7 @@ export type ContextKey =
 	| 'quorum.hasInterruptedPlan'
 	| 'quorum.hasDataDirectory'
 	| 'quorum.runState'
+	| 'quorum.isOwnNodeFile'
 	| 'quorum.isFiltered';
 
 export function setContext(key: ContextKey, value: string | number | boolean): void {

@@ -161,7 +161,7 @@ describe('Placeholders in the file of a node', () => {
 			const shown = hideSecrets(file, text, original);
 			assert.equal(shown, hidden.replace(token, '__secret_new_1__'));
 			assert.ok(hasNewSecret(shown));
-			assert.throws(() => restoreSecrets(file, shown, original), /line 2/);
+			assert.throws(() => restoreSecrets(file, shown, original), /Line 2 had a secret that you typed/);
 		}
 		assert.ok(!hasNewSecret(hideSecrets(file, original.replace('cp-1', 'cp-2'), original)));
 	});

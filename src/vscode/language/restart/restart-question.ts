@@ -2,7 +2,9 @@ import { window, workspace, type CodeAction, type TextDocument, type Uri, type W
 import { t } from '../../../base/localize.ts';
 import { isInNodeFolder } from '../../../config/analysis/relevance.ts';
 import { isLiveManifest } from '../../../config/editor/live-manifest.ts';
+import { applyEdits } from '../../../config/parse/fix/apply-fix.ts';
 import { parseFile, type ParsedFile } from '../../../config/parse/index.ts';
+import { draftScheme } from '../../nodes/edit/schemes.ts';
 
 /** What only an extension with Node.js and clusters knows about a manifest. */
 export interface ManifestKnowledge {
@@ -10,6 +12,10 @@ export interface ManifestKnowledge {
 	isWatched(uri: Uri): Promise<boolean>;
 	/** The state of the quorum in the clusters of the file; undefined if none is known. */
 	describeQuorum(uri: Uri, file: ParsedFile): Promise<string | undefined>;
+	/** Whether it is a file of the node on which this window runs, so that a plan can write it. */
+	canPlan(uri: Uri): Promise<boolean>;
+	/** Goes on with a changed text in the editor that saves through a plan. */
+	editWithPlan(document: TextDocument, changed: string): Promise<void>;
 }
 
 function parse(document: TextDocument): ParsedFile {
@@ -22,7 +28,7 @@ export async function mayRestartPod(
 	knowledge: ManifestKnowledge | undefined,
 ): Promise<boolean> {
 	const { uri } = document;
-	if (!document.getText().includes('containers')) {
+	if (uri.scheme === draftScheme || !document.getText().includes('containers')) {
 		return false;
 	}
 	if (isInNodeFolder(uri.path)) {
@@ -37,22 +43,30 @@ export function describeUnknownQuorum(): string {
 	);
 }
 
-/** Asks before a manifest is changed. If it changes while the question is open, the edit would miss its place: that is a no. */
+/**
+ * Asks before a manifest is changed. If it changes while the question is open, the edit would miss its place: that is a no.
+ * So is the choice of a plan, which takes over the `changed` text.
+ */
 export async function confirmRestart(
 	document: TextDocument,
 	knowledge: ManifestKnowledge | undefined,
+	changed?: string,
 ): Promise<boolean> {
 	const { version } = document;
 	const quorum = (await knowledge?.describeQuorum(document.uri, parse(document))) ?? describeUnknownQuorum();
-	const change = t('Change File');
+	const [change, plan] = [t('Change File'), t('Edit with a Plan')];
+	const canPlan = changed !== undefined && (await knowledge?.canPlan(document.uri)) === true;
 	const answer = await window.showWarningMessage(
 		t('If a kubelet watches this manifest, saving it restarts its pod.'),
 		{ modal: true, detail: `${quorum}\n${t('Auto Save saves at once.')}` },
-		change,
+		...(canPlan ? [plan, change] : [change]),
 	);
-	if (answer === change && document.version !== version) {
+	if (answer !== undefined && document.version !== version) {
 		void window.showWarningMessage(t('The files have changed, and the fix does not apply any more.'));
 		return false;
+	}
+	if (canPlan && answer === plan) {
+		await knowledge?.editWithPlan(document, changed);
 	}
 	return answer === change;
 }
@@ -83,11 +97,20 @@ export async function applyAfterQuestion(
 	const document = uri && (await workspace.openTextDocument(uri));
 	if (!document || document.version !== version) {
 		void window.showWarningMessage(t('The files have changed, and the fix does not apply any more.'));
-	} else if (await confirmRestart(document, knowledge)) {
+	} else if (await confirmRestart(document, knowledge, textAfter(document, edit))) {
 		if (await workspace.applyEdit(edit)) {
 			await window.showTextDocument(document);
 		} else {
 			void window.showWarningMessage(t('The fixes were not applied: the file is read-only or keeps changing.'));
 		}
 	}
+}
+
+function textAfter(document: TextDocument, edit: WorkspaceEdit): string {
+	const edits = edit.get(document.uri).map(({ range, newText }) => ({
+		start: document.offsetAt(range.start),
+		end: document.offsetAt(range.end),
+		text: newText,
+	}));
+	return applyEdits(document.getText(), edits);
 }

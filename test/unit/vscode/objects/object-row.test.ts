@@ -4,7 +4,7 @@ import { objectActions } from '../../../../src/vscode/objects/object-row.ts';
 describe('the actions of an object', () => {
 	const rows = [
 		['v1', 'Pod', 'kubeObject.logs'],
-		['v1', 'Node', 'kubeObject.logs'],
+		['v1', 'Node', 'kubeObject.logs.node'],
 		['apps/v1', 'Deployment', 'kubeObject.logs'],
 		['batch/v1', 'CronJob', 'kubeObject.logs'],
 		['v1', 'ConfigMap', 'kubeObject'],
