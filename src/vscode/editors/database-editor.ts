@@ -1,23 +1,10 @@
-import {
-	ProgressLocation,
-	type Uri,
-	window,
-	type CustomDocument,
-	type CustomReadonlyEditorProvider,
-	type WebviewPanel,
-} from 'vscode';
-import type { DatabaseAsks, ShownValue } from '../../storage/analysis/database-screen.ts';
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
+import type { Uri, CustomDocument, CustomReadonlyEditorProvider, WebviewPanel } from 'vscode';
+import type { DatabaseAsks } from '../../storage/analysis/database-screen.ts';
 import type { App } from '../app.ts';
-import { documentUri } from '../documents/virtual-documents.ts';
 import { openWith } from './open-with.ts';
 import { showScreen } from './screen-panel.ts';
 
 export const databaseEditor = 'quorum.etcdDatabase';
-
-/** Maximum number of values kept as documents; older ones are dropped. */
-const maxDocuments = 50;
 
 /** Read-only editor for etcd databases, with one reader per tab. */
 export class DatabaseEditor implements CustomReadonlyEditorProvider {
@@ -35,7 +22,7 @@ export class DatabaseEditor implements CustomReadonlyEditorProvider {
 
 	async resolveCustomEditor({ uri }: CustomDocument, panel: WebviewPanel): Promise<void> {
 		const closing = new AbortController();
-		const opened = open(uri, closing.signal);
+		const opened = import('./browse-database.ts').then(({ browseDatabase }) => browseDatabase(uri, closing.signal));
 		let reading = new AbortController();
 		panel.onDidDispose(async () => {
 			closing.abort();
@@ -56,35 +43,13 @@ export class DatabaseEditor implements CustomReadonlyEditorProvider {
 			cancel: () => reading.abort() as undefined,
 			again: async () => (await opened).again() as undefined,
 			openDefault: () => openWith(uri, 'default'),
-			openValue: async ({ change, reveal }) => this.#openValue(uri, (await opened).value(change, reveal)),
+			openValue: async ({ change, reveal }) =>
+				(await import('./browse-database.ts')).openValue(
+					this.#app,
+					this.#documents,
+					uri,
+					(await opened).value(change, reveal),
+				),
 		});
 	}
-
-	/** Not an untitled file, because VS Code would back up its secrets to disk. */
-	async #openValue({ path }: Uri, value: ShownValue): Promise<undefined> {
-		const { format, shown, text, lines } = value;
-		const key = `${path}\n${shown}\n${lines.map(line => line.text).join()}`;
-		this.#documents.delete(key);
-		this.#documents.set(key, text);
-		const [oldest] = this.#documents.size > maxDocuments ? this.#documents.keys() : [];
-		if (oldest !== undefined) {
-			this.#documents.delete(oldest);
-		}
-		const ending = format === 'yaml' || format === 'json' ? format : 'txt';
-		const document = documentUri('value', `${shown.split('/').pop() ?? ''}.${ending}`, key);
-		this.#app.documents.refresh(document);
-		await window.showTextDocument(document, { preview: true });
-		return undefined;
-	}
-}
-
-async function open(uri: Uri, signal: AbortSignal) {
-	if (uri.scheme !== 'file') {
-		throw new ExpectedError(t('Only local files can be opened as an etcd database: {0}', uri.toString(true)));
-	}
-	const { DatabaseBrowser } = await import('../../storage/inspect/browse/database-browser.ts');
-	const { openChoosing } = await import('../storage/choose-in-archive.ts');
-	return window.withProgress({ location: ProgressLocation.Window, title: t('Reading {0}', uri.fsPath) }, () =>
-		openChoosing(uri.fsPath, path => DatabaseBrowser.open(path, signal)),
-	);
 }

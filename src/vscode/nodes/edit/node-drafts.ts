@@ -59,7 +59,9 @@ export class NodeDrafts {
 	/** What an editor saves, in the encoding of the user's settings. */
 	async save(uri: Uri, content: Uint8Array): Promise<void> {
 		if (!isUtf8(content) || content.includes(0)) {
-			throw new FileSystemError(t('Files of nodes are UTF-8. Select the encoding in the status bar, and save with UTF-8.'));
+			throw new FileSystemError(
+				t('Files of nodes are UTF-8. Select the encoding in the status bar, and save with UTF-8.'),
+			);
 		}
 		const draft = this.at(uri);
 		await (draft && this.replaceText(draft, Buffer.from(content).toString()));

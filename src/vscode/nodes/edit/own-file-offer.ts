@@ -28,13 +28,13 @@ export async function offerPlan(uri: Uri): Promise<void> {
 	if (offered.has(uri.path)) {
 		return;
 	}
-		offered.add(uri.path);
-		const message = t(
-			'{0} configures this node. A plan checks your change, and puts the old file back if it fails.',
-			uri.path,
-		);
-		if (await window.showInformationMessage(message, t('Edit with a Plan'))) {
-			await window.showTextDocument(uri);
-			await commands.executeCommand('quorum.editNodeFile', uri);
-		}
+	offered.add(uri.path);
+	const message = t(
+		'{0} configures this node. A plan checks your change, and puts the old file back if it fails.',
+		uri.path,
+	);
+	if (await window.showInformationMessage(message, t('Edit with a Plan'))) {
+		await window.showTextDocument(uri);
+		await commands.executeCommand('quorum.editNodeFile', uri);
+	}
 }

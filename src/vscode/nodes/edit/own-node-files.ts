@@ -6,7 +6,12 @@ import { thisMachineKey } from '../this-machine.ts';
 /** Whether a file configures the node on which this window runs. Starts no program, and loads nothing for a file of a project. */
 export async function isOwnNodeFile(app: App, { scheme, path }: Uri): Promise<boolean> {
 	const mayBe = /^\/(?:etc|lib|usr|var)\//.test(path) || app.session.latest(thisMachineKey) !== undefined;
-	return scheme === 'file' && workspace.isTrusted && mayBe && (await import('./own-file-offer.ts')).configuresThisNode(app, path);
+	return (
+		scheme === 'file' &&
+		workspace.isTrusted &&
+		mayBe &&
+		(await import('./own-file-offer.ts')).configuresThisNode(app, path)
+	);
 }
 
 /** Offers the plan when such a file is opened: with Auto Save, the first key already changes the node. */
