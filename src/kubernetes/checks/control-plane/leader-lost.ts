@@ -1,7 +1,8 @@
 import { check } from '../../../engine/check.ts';
 import { formatRoughly } from '../../../base/rough-duration.ts';
 import { problemWith } from '../../analysis/problem.ts';
-import { findLeaseAge } from '../../analysis/leases.ts';
+import { isReconnecting } from '../../analysis/components/last-return.ts';
+import { findLastRenewal, findLeaseAge } from '../../analysis/leases.ts';
 import { isWhole, numberOf, textOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
 import { onControlPlane } from '../../../procedures/node-remedies.ts';
@@ -18,6 +19,7 @@ export default check({
 	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['leases', 'now'],
+	uses: ['pods'],
 	acceptsPartial: true,
 	params: {
 		graceSeconds: {
@@ -27,7 +29,7 @@ export default check({
 			source: 'Quorum default: another candidate needs a few seconds to acquire the lease, and clocks can differ',
 		},
 	},
-	*run({ leases, now }, { graceSeconds }) {
+	*run({ leases, now, pods }, { graceSeconds }) {
 		const held = leases.objects.filter(
 			({ metadata }) => metadata.namespace === 'kube-system' && components.includes(metadata.name),
 		);
@@ -38,8 +40,11 @@ export default check({
 			const age = findLeaseAge(leases, lease, now);
 			const duration = Math.min(numberOf(lease, 'spec', 'leaseDurationSeconds') ?? 15, longestSeconds) * 1000;
 			if (age === undefined || age > duration + graceSeconds * 1000) {
+				const { name } = lease.metadata;
 				const holder = textOf(lease, 'spec', 'holderIdentity') ?? '';
-				yield problemWith(lease, describeLoss(lease.metadata.name, holder, age));
+				yield pods && isReconnecting(pods, name, findLastRenewal([lease]), now)
+					? { unknown: t('{0} has no leader yet, because the API server has only just started.', name) }
+					: problemWith(lease, describeLoss(name, holder, age));
 			}
 		}
 	},
