@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
+import { removed } from '../../base/secrets.ts';
 import { yamlText } from '../../base/yaml-text.ts';
 import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts';
 import { recordedObject } from '../../kubernetes/analysis/recorded-values.ts';
@@ -96,7 +97,9 @@ function compare({ change, before, after }: TriedChange): FileDiff {
 	const show = (object: KubeObject | undefined): string => {
 		const shown = hideValues(object);
 		const { name, namespace } = change.object;
-		return shown ? yamlText({ ...shown, metadata: { name, namespace }, status: undefined }) : '';
+		const text = shown ? yamlText({ ...shown, metadata: { name, namespace }, status: undefined }) : '';
+		// In a diff, the usual mask would read as a part of the change.
+		return text.replaceAll(removed, '(hidden)');
 	};
 	return { name: objectLabel(change.object), before: show(before), after: show(after) };
 }
