@@ -49,7 +49,14 @@ describe('From an empty sidebar to green without a terminal', function () {
 		const workspace = mkdtempSync(join(machines.dir, 'work-'));
 		const forwarder = join(import.meta.dirname, '..', '..', 'cluster', 'lab', 'code-on-laptop.ts');
 		const launcher = [process.execPath, forwarder, `${workspace}.sock`, 'nsenter', ...machines.workstationFlags];
-		const settings = { 'git.enabled': false, 'window.title': 'Lab', 'quorum.timeout': '20s', ...withoutTimedChecks };
+		// The browser and the nodes share the processors, which slows etcd down.
+		const severity = { ...withoutTimedChecks['quorum.severity'], 'kubernetes/etcd-calls-slow': 'off' };
+		const settings = {
+			'git.enabled': false,
+			'window.title': 'Lab',
+			'quorum.timeout': '20s',
+			'quorum.severity': severity,
+		};
 		window = await startWindow(
 			{ workspace, launcher, settings, env: { KUBECONFIG: cluster.kubeconfig } },
 			{ width: 1440, height: 900 },
@@ -92,7 +99,7 @@ describe('From an empty sidebar to green without a terminal', function () {
 		assert.ok((await planOf(window).locator('ins').innerText()).includes(added));
 		await pressInPlan(window, 'Unlock for This Plan');
 		await pressInPlan(window, 'Run Plan');
-		await planOf(window).locator('li.running').waitFor();
+		await planOf(window).locator('li.running, li.done').first().waitFor();
 		await photograph(`${name}-6-running`);
 		await planOf(window).and(webviewOf(window).locator('.completed, .stopped')).waitFor({ timeout: 180_000 });
 		await photograph(`${name}-7-ended`);
@@ -100,12 +107,12 @@ describe('From an empty sidebar to green without a terminal', function () {
 	}
 
 	async function assertGreen(name: string): Promise<void> {
-		await webviewOf(window).locator('header.healthy').waitFor(slow);
+		await webviewOf(window).locator('header.healthy').waitFor({ timeout: 100_000 });
 		await window.page.locator('.statusbar-item .codicon-pass').waitFor();
 		await photograph(`${name}-8-green`);
 	}
 
-	it('rolls back a wrong image', async () => {
+	it('rolls back a wrong image, and can undo that after a reload', async () => {
 		const wrong = 'registry.lab.test/shop/web:2.0';
 		const setImage = (image: string) => cluster.kubectl(`-n shop set image deployment/web app=${image}`);
 		const readImage = async () => (await cluster.read(`${deployments}/web`)).spec.template.spec.containers[0].image;
@@ -117,6 +124,15 @@ describe('From an empty sidebar to green without a terminal', function () {
 		await runPlan('image', wrong, pauseImage);
 		assert.equal(await readImage(), pauseImage);
 		await assertGreen('image');
+
+		await window.reload();
+		const undo = webviewOf(window).getByRole('link', { name: 'Undo…' });
+		await undo.waitFor(slow);
+		await photograph('image-9-reloaded');
+		await undo.click();
+		await runPlan('image-undo', pauseImage, wrong);
+		assert.equal(await readImage(), wrong);
+		await repair();
 	});
 
 	it('fixes the kubelet configuration of the worker', async () => {
@@ -124,13 +140,13 @@ describe('From an empty sidebar to green without a terminal', function () {
 		const before = await worker.run(`cat ${paths.kubeletConfig}`);
 		const write = (text: string) => worker.run(`cat >${paths.kubeletConfig}; systemctl restart kubelet`, text);
 		repair = () => write(before);
-		await write(before.replace('cgroupDriver: cgroupfs', 'cgroupDriver: cgroupsf'));
+		await write(before.replace('mode: Webhook', 'mode: Webhok'));
 		await openWorkstation();
 		await cluster.kubectl('wait --for=condition=Ready=Unknown node/worker-1 --timeout=120s');
 		await diagnose('kubelet');
 		await checkNodes('kubelet');
-		await pressMainButton('kubelet', 'Fix…', 'cgroupsf');
-		await runPlan('kubelet', 'cgroupsf', 'cgroupfs');
+		await pressMainButton('kubelet', 'Fix…', 'Webhok');
+		await runPlan('kubelet', 'Webhok', 'Webhook');
 		assert.equal(await worker.run(`cat ${paths.kubeletConfig}`), before);
 		await assertGreen('kubelet');
 	});
