@@ -438,11 +438,10 @@ const controlPlane: readonly NodeFault[] = [
 		name: 'etcd-listen',
 		title: 'an etcd that no longer listens on loopback',
 		because: /127\.0\.0\.1:2379, where nothing listens/,
-		at: [apiServer, 'etcd-servers'],
+		at: ['/etc/kubernetes/manifests/etcd.yaml', 'listen-client-urls'],
 		make: "sed -i '/--listen-client-urls/s|https://127.0.0.1:2379,||' manifests/etcd.yaml",
 		until: "logged kube-apiserver '2379.*connection refused' && curl -f http://127.0.0.1:2381/readyz",
-		byHand: editLine('127.0.0.1', '10.77.0.13'),
-		cleanUp: 'off; from_backup $API manifests/etcd.yaml',
+		byHand: editLine('urls=', 'urls=https://127.0.0.1:2379,'),
 	},
 	// Reports of a certificate that was issued again without the configuration of the cluster.
 	{

@@ -47,7 +47,7 @@ describe('Members that run, but serve no client @release', function () {
 		await onAll('systemctl start --no-block etcd');
 		await setTimeout(5000);
 		const cause = await findOnlyCause('host/peer-url-not-served');
-		assert.match(cause.action, /back to http:\/\/ and port 2380/);
+		assert.match(cause.action, /Set `ETCD_LISTEN_PEER_URLS` to `http:\/\/10\.78\.0\.11:2380`/);
 		await onAll('sed -i /LISTEN_PEER_URLS/s/:2390/:2380/g /etc/default/etcd');
 		await runCommands(cause);
 		assert.deepEqual(await awaitHealth(lab, lab.cureMs), []);

@@ -50,7 +50,8 @@ function toTextEdits(edit: SettingEdit, { path, component }: FileEdits, text: st
 	if (edit.kind === 'add') {
 		const isThere = settings.some(({ name, value }) => name === edit.name && value === edit.value);
 		const isWord = edit.name.startsWith('-');
-		const beside = inLine.findLast(({ form }) => (form === 'word') === isWord);
+		const command = inLine.find(({ key }) => key === 'ExecStart');
+		const beside = inLine.findLast(({ form }) => (form === 'word') === isWord) ?? command;
 		return isThere ? undefined : beside?.addAfter(edit.name, edit.value);
 	}
 	const was = 'was' in edit ? edit.was : undefined;

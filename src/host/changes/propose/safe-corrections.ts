@@ -1,6 +1,7 @@
 import { GiB } from '../../../base/bytes.ts';
 import { goBoolean, goNumber } from '../../../base/formats/go-values.ts';
 import { isUnspecified } from '../../../base/hosts.ts';
+import { isMasked } from '../../../base/masks.ts';
 import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 import type { Correction } from './correction.ts';
 import { exits, findMisspelled, type Subject } from './subject.ts';
@@ -97,7 +98,9 @@ function canUndo(correction: Correction, subject: Subject): boolean {
 	if (isOfData(key)) {
 		// An etcd that runs has data where it looks now, or has made some there.
 		const isBack = value === unusedEtcdData?.path || (edit.kind === 'rename' && value === etcdData?.path);
-		return one.component === 'etcd' && isBack && exits(one, machine.state);
+		// The value of an unknown name is masked. The plan reads it, and checks that the data is there.
+		const isHidden = edit.kind === 'rename' && isMasked(value) && unusedEtcdData !== undefined;
+		return one.component === 'etcd' && (isBack || isHidden) && exits(one, machine.state);
 	}
 	if (key === 'image' && edit.kind !== 'rename') {
 		// An image that the node lacks has not run there, and has converted no data.

@@ -89,8 +89,12 @@ function readCommand(entry: TextEntry, text: string, component: string): FileSet
 	const end = program.at(-1)?.end ?? start;
 	const gap = program.length === 0 && words.length > 0 ? ' ' : '';
 	const from = program.length === 0 ? text.indexOf('=', entry.keyRange.end) + 1 : start;
+	const directive = readEntry(entry, text, 'directive');
+	const addFlag = (word: string): Edits =>
+		program.length > 0 && /^[\w=/.,:-]+$/.test(word) ? [{ start: end, end, text: ` ${word}` }] : undefined;
 	const command: FileSetting = {
-		...readEntry(entry, text, 'directive'),
+		...directive,
+		addAfter: (name, to) => (name.startsWith('-') ? addFlag(`${name}=${to}`) : directive.addAfter(name, to)),
 		value: program.map(word => word.text).join(' '),
 		set: to => [{ start: from, end, text: to + gap }],
 	};

@@ -39,6 +39,7 @@ ExecStart=/usr/local/bin/etcd \\
 const files = {
 	manifest: ['/etc/kubernetes/manifests/kube-scheduler.yaml', 'kube-scheduler', manifest],
 	unit: ['/etc/systemd/system/etcd.service', 'etcd', unit],
+	lostFlag: ['/etc/systemd/system/etcd.service', 'etcd', '[Service]\nExecStart=/usr/bin/etcd \\\n\n'],
 	lostProgram: ['/etc/systemd/system/etcd.service', 'etcd', '[Service]\nUser=etcd\nExecStart= \\\n  --name=a\n'],
 	lostCommand: ['/etc/systemd/system/etcd.service', 'etcd', '[Service]\nUser=etcd\n  --name=a\n'],
 	dropIn: [
@@ -93,6 +94,7 @@ const cases: [keyof typeof files, SettingEdit[], string, string][] = [
 		'--heartbeat-interval 100MB \\\n  --cert-fiel',
 		'--key-file=/k \\\n  --cert-file',
 	],
+	['lostFlag', [add(2, '--config-file', '/etc/etcd.yml')], 'etcd \\', 'etcd --config-file=/etc/etcd.yml \\'],
 	['lostProgram', [set(3, 'ExecStart', '/usr/bin/etcd')], 'Start=', 'Start=/usr/bin/etcd'],
 	['lostCommand', [add(2, 'ExecStart', '/usr/bin/etcd')], 'etcd\n', 'etcd\nExecStart=/usr/bin/etcd \\\n'],
 	['dropIn', [set(2, '--config', '/var/lib/kubelet/config.yaml')], 'yalm', 'yaml'],
