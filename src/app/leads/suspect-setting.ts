@@ -4,6 +4,7 @@ import type { ExplainedCause } from '../../engine/explain.ts';
 import type { Suspect } from '../../engine/suspects.ts';
 import { listInterruptedAt } from '../../etcd/analysis/votes.ts';
 import { fitsTopic } from '../../host/changes/propose/error-signs.ts';
+import { findChanges } from '../../model/changes/find-changes.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { findRecentChanges } from '../recent-changes.ts';
@@ -106,7 +107,7 @@ function weigh(difference: Difference, cause: ExplainedCause, errors: readonly s
 		return 0;
 	}
 	if (location && own?.location?.file === location.file && own.location.line === location.line) {
-		return expected && !expected.isDigest ? 4 : 0;
+		return (expected && !expected.isDigest) || findChanges(cause.steps).length > 0 ? 4 : 0;
 	}
 	const lacksScheme = own && expected?.value.includes('://') && own.value.includes(':') && !own.value.includes('://');
 	if (

@@ -8,10 +8,10 @@ describe('A setting that differs', function () {
 	this.timeout(60_000);
 
 	for (const [name, place, step] of [
-		['etcd-1-086/ssh', 'etcd-1:/etc/systemd/system/etcd.service:10', /set LimitNOFILE .* to 16384/],
-		['etcd-1-015/node', '/etc/systemd/system/etcd.service.d/limits.conf:2', /remove LimitDATA/],
+		['etcd-1-086/ssh', 'etcd-1:/etc/systemd/system/etcd.service:10', /^Set `LimitNOFILE` to `16384`/],
+		['etcd-1-015/node', '/etc/systemd/system/etcd.service.d/limits.conf:2', /^Remove `LimitDATA`/],
 		['etcd-1-053/ssh', 'etcd-1:/etc/systemd/system/etcd.service:13', /^Find out why --peer-cert-allowed-cn of etcd/],
-		['etcd-3-021/ssh', 'etcd-1:/etc/etcd/etcd.conf.yml:6', /set --listen-peer-urls .* to http:\/\/10.78.0.11:2380/],
+		['etcd-3-021/ssh', 'etcd-1:/etc/etcd/etcd.conf.yml:6', /^Set `listen-peer-urls` to `http:\/\/10.78.0.11:2380`/],
 		['kubeadm-1-000/ssh', 'cp-1:/etc/kubernetes/manifests/kube-apiserver.yaml:16', /--allow-privileged .* to true/],
 	] as const) {
 		it(`gives the cause of ${name} its line and its first step`, () => {
