@@ -55,7 +55,7 @@ describe('A window with a kubeconfig and SSH to the node @release', function () 
 	});
 
 	afterEach(async function () {
-		if (this.currentTest?.isFailed()) await window.screenshot(`manual-failed-${this.currentTest.title.slice(0, 12)}`);
+		if (this.currentTest?.isFailed()) await window.screenshot(`manual-failed-${this.currentTest.title.slice(0, 26)}`);
 	});
 
 	after(async () => {
@@ -70,6 +70,9 @@ describe('A window with a kubeconfig and SSH to the node @release', function () 
 	const pick = (text: string | RegExp) => window.page.locator('.quick-input-list .monaco-list-row', { hasText: text });
 	const terminal = (text: RegExp) => window.page.locator('.terminal .xterm-rows:visible', { hasText: text });
 
+	const setNodeReady = (status: string) =>
+		server.request('PATCH', '/api/v1/nodes/cp-1/status', { status: { conditions: [{ type: 'Ready', status }] } });
+
 	async function approveSnapshot(): Promise<void> {
 		await window.runCommand('Quorum: Save Snapshot');
 		await pressInPlan(window, 'Allow for This Plan');
@@ -78,22 +81,25 @@ describe('A window with a kubeconfig and SSH to the node @release', function () 
 	}
 
 	it('types the command of a card for its host, and leaves Enter to the user', async () => {
+		// The host has no container runtime, which Quorum cannot repair.
 		await hosts.run('cp-1', 'systemctl stop kubelet');
+		await setNodeReady('Unknown');
 		await openView(window);
 		await runAndPick(window, 'Quorum: Check the Nodes', 'prod');
 		await window.page.locator('.quick-input-title', { hasText: 'Check the Nodes of prod' }).waitFor();
 		await window.page.locator('.quick-input-box input').fill('nodes.json');
 		await window.page.locator('.quick-input-message', { hasText: 'only reads' }).waitFor();
 		await window.page.keyboard.press('Enter');
-		await link('Run in Terminal').first().click({ timeout: 60_000 });
+		await link('Run in Terminal').first().click({ timeout: 30_000 });
 		await terminal(/ssh\s-t\s-F.*-l\sops\s--\scp-1\s'sudo\s/s).waitFor();
 		await window.screenshot('manual-card');
+		await setNodeReady('True');
 		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
 	it('downloads a snapshot that is saved on the node, and lists it under the context', async () => {
 		await approveSnapshot();
-		await planOf(window, 'Save a snapshot of cp-1: completed').waitFor({ timeout: 60_000 });
+		await planOf(window, 'Save a snapshot of cp-1: completed').waitFor({ timeout: 30_000 });
 		assert.deepEqual(readdirSync(server.etcd.member(0).dataDir), ['member']);
 		await foldRow(rowOf(window, /^prod/), 'open');
 		await rowOf(window, /^Snapshots1, newest/).waitFor();
@@ -141,7 +147,7 @@ describe('A window with a kubeconfig and SSH to the node @release', function () 
 		]);
 		await pointInMenu(window, rowOf(window, /^prod/), 'Diagnose Kubernetes Cluster');
 		await window.page.keyboard.press('Enter');
-		await link('Restore This Object…').first().click({ timeout: 60_000 });
+		await link('Restore This Object…').first().click({ timeout: 30_000 });
 		await pick(/snapshot \d{8}T/).waitFor();
 		await window.screenshot('manual-restore');
 		await pick(/snapshot \d{8}T/).click();
@@ -152,7 +158,11 @@ describe('A window with a kubeconfig and SSH to the node @release', function () 
 	});
 
 	it('lists what else the cluster lacks, with check boxes', async () => {
-		await runAndPick(window, 'Quorum: Restore to Cluster', 'Objects That the Cluster Lacks', 'prod');
+		await pressInPlan(window, 'Close');
+		await pointInMenu(window, rowOf(window, /^\d{8}T.*backup of/s), 'Diagnose Kubernetes Cluster');
+		await window.page.keyboard.press('Enter');
+		await link('Restore Missing Objects…').click();
+		await pick(/^prod/).click();
 		await pick('ConfigMap/shop/stock').click();
 		assert.equal(await pick('ConfigMap/shop/prices').count(), 0);
 		await window.screenshot('manual-missing');

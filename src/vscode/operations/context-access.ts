@@ -14,7 +14,7 @@ import type { App } from '../app.ts';
 import { etcdFilesOf } from '../settings.ts';
 import { isProductionAmong } from './own-copy.ts';
 import { PlanPart } from './plan-part.ts';
-import { readLogins, withHostSecrets } from './snapshot-logins.ts';
+import { readLogins, withHostSecrets } from './known-logins.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';
 
 interface Route {

@@ -15,7 +15,7 @@ import { planPastGate } from './past-gate.ts';
 import { PlanPart } from './plan-part.ts';
 import type { PlanTarget } from './plan-target.ts';
 import { accessBy } from './run-plan.ts';
-import { readLogins, withHostSecrets } from './snapshot-logins.ts';
+import { readLogins, withHostSecrets } from './known-logins.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';
 
 /** Creates and runs a plan for a connection or a context. Each stage, and each error, is shown on the cluster's page. */

@@ -6,9 +6,10 @@ import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import type { Plan, Step } from '../../operations/plan.ts';
 import type { App } from '../app.ts';
 import type { Button } from '../operations/plan-buttons.ts';
+import { readLogins } from '../operations/known-logins.ts';
 import { pageCommands } from '../page/command-link.ts';
 import { showError } from '../ui/show-error.ts';
-import { typeStepCommand } from './run-in-terminal.ts';
+import { typeOffer } from './run-in-terminal.ts';
 import { findTerminalOffer } from './terminal-offer.ts';
 import { chooseShell } from './terminal-shell.ts';
 import { typeInTerminal } from './type-in-terminal.ts';
@@ -48,8 +49,10 @@ async function findTyping(
 		return typeOn(own.isLocal ? undefined : own, command);
 	}
 	const cluster = await app.clusters.find(key);
-	const wanted = { command, host };
-	return cluster && findTerminalOffer(app, cluster, wanted) && (() => typeStepCommand(app, cluster, wanted));
+	// The facts no longer have a host that was healthy, and unlike a card, a step can wait for a hosts file.
+	const given = (await readLogins(app, key)).map(({ ssh }) => ssh);
+	const offer = cluster && findTerminalOffer(app, cluster, { command, host }, given);
+	return offer && (() => typeOffer(app, cluster, offer));
 }
 
 function typeOn(login: SshHost | undefined, command: string): Typing | undefined {

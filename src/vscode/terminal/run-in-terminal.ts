@@ -1,5 +1,5 @@
 import { workspace } from 'vscode';
-import type { StepCommand } from '../../app/terminal/command-place.ts';
+import type { PlacedCommand } from '../../app/terminal/command-place.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
@@ -22,16 +22,15 @@ export async function runInTerminal(app: App, key?: unknown, command?: unknown, 
 	if (!cluster || !wanted) {
 		throw new ExpectedError(t('This step is no longer in the report.'));
 	}
-	return typeStepCommand(app, cluster, wanted);
-}
-
-/** Returns the line. */
-export async function typeStepCommand(app: App, cluster: Cluster, wanted: StepCommand): Promise<string> {
 	const offer = findTerminalOffer(app, cluster, wanted);
 	if (!offer) {
 		throw new ExpectedError(t('Quorum does not know where to run this command. Copy it instead.'));
 	}
-	const { command, destination } = offer;
+	return typeOffer(app, cluster, offer);
+}
+
+/** Returns the line. */
+export async function typeOffer(app: App, cluster: Cluster, { command, destination }: PlacedCommand): Promise<string> {
 	return typeInTerminal(command, destination === undefined ? undefined : await readLogin(app, cluster, destination));
 }
 

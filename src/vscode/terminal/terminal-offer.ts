@@ -9,12 +9,21 @@ import { rememberedHosts } from '../nodes/remembered-hosts.ts';
 import { chooseShell } from './terminal-shell.ts';
 
 /** Where a terminal would run a command of this cluster. Undefined if it is not offered. */
-export function findTerminalOffer(app: App, cluster: Cluster, wanted: StepCommand): PlacedCommand | undefined {
+export function findTerminalOffer(
+	app: App,
+	cluster: Cluster,
+	wanted: StepCommand,
+	given?: readonly SshHost[],
+): PlacedCommand | undefined {
 	if (!workspace.isTrusted || !isOwnCluster(cluster)) {
 		return undefined;
 	}
 	const { facts, diagnosis } = app.clusters.stateOf(cluster.key);
-	const placed = placeCommand(wanted, { ...diagnosis?.collected.facts, ...facts }, listGivenHosts(app, cluster));
+	const placed = placeCommand(
+		wanted,
+		{ ...diagnosis?.collected.facts, ...facts },
+		given ?? listGivenHosts(app, cluster),
+	);
 	if (!placed || placed.destination !== undefined) {
 		return placed;
 	}

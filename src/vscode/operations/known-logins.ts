@@ -3,7 +3,7 @@ import type { App } from '../app.ts';
 import { readKnownHosts } from '../nodes/ask-hosts.ts';
 import type { Walk } from './walk-plan.ts';
 
-/** The hosts of a cluster from which a plan can download a snapshot. */
+/** The hosts that the user has named for a cluster, for a plan that has no hosts of its own. */
 export async function readLogins(app: App, key: string): Promise<readonly SshLogin[]> {
 	const choice = await readKnownHosts(app, key);
 	const logins = choice?.kind === 'ssh' ? choice.hosts : [];
