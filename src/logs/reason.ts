@@ -11,6 +11,7 @@ import { findChainLayer, isAboutControlPlanePod, isOfRuntime } from './error-lay
 import { isOperationKnown } from './failures/failed-operation.ts';
 import { clients, unknownContainer } from './programs.ts';
 import { explainPull } from './pull-reasons.ts';
+import { fillFiles, isFileRemedy, type ErrorFiles } from './rules/file-remedy.ts';
 import { explanationsOf, type ExplainingRule } from './rules/lookup.ts';
 import { isOfEtcd, type LogRule, type Target } from './rules/rule.ts';
 import { adviseOnUnknownName } from '../procedures/setting-remedies.ts';
@@ -25,9 +26,9 @@ export interface LogReason {
 	/** Completes the sentence "It is down because …". */
 	readonly because: string;
 	readonly line: string;
-	readonly steps: (at: Installation) => ManualStep[];
+	readonly steps: (at: Installation, files?: ErrorFiles) => ManualStep[];
 	/** For a host that was read: without the advice to diagnose it. Default: `steps`. */
-	readonly stepsOnHost?: (at: Installation) => ManualStep[];
+	readonly stepsOnHost?: LogReason['steps'];
 	readonly target?: Target | undefined;
 	/** The line shows only that the target did not respond, not why. */
 	readonly isSymptom?: boolean | undefined;
@@ -134,9 +135,10 @@ function reasonOfRule(
 	const groups = [...found.slice(1), ...other.slice(1)].filter(Boolean).map(value => wholeMessage(value));
 	const values = [name, ...groups, '', ''];
 	const advice = adviseOnName(rule, found, writer);
+	const remedy = isFileRemedy(rule.remedy) ? rule.remedy : fillRemedy([rule], values);
 	const meaning = {
 		...fillReason(rule, values),
-		remedy: advice === undefined ? fillRemedy([rule], values) : () => advice,
+		remedy: advice === undefined ? remedy : () => advice,
 		remedyOnHost: rule.onHost && fillRemedy(rule.onHost, values),
 		layer: rule.layer === 'workloads' && isAboutControlPlanePod(found.input) ? 'setup' : rule.layer,
 		isSymptom: rule.kind !== undefined,
@@ -228,18 +230,16 @@ function reasonOf(
 	line: string,
 	program: string | undefined,
 ): KeyedReason {
-	const steps: LogReason['steps'] = at => warnOfEmptyStart(line, stepsOf(remedy, line)(at));
+	const steps: LogReason['steps'] = (at, files) => warnOfEmptyStart(line, stepsOf(remedy, line)(at, files));
 	const stepsOnHost = stepsOf(remedyOnHost, line);
 	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps, stepsOnHost, isSymptom };
 }
 
 function stepsOf(remedy: Remedy, line: string): LogReason['steps'] {
-	const nameFile = (placeholder: string): string => /\bpath="(\/[\w./-]+)"/.exec(line)?.[1] ?? placeholder;
-	return at =>
-		stepsWithDoubt(remedy, at).map(step => ({
-			...step,
-			text: step.text.replace(/(?<=quorum lint )FILE/, nameFile),
-		}));
+	return (at, files) => {
+		const configuration = /\bpath="(\/[\w./-]+)"/.exec(line)?.[1] ?? files?.configuration;
+		return stepsWithDoubt(fillFiles(remedy, { ...files, configuration }), at);
+	};
 }
 
 /** The layer of the configuration of a program. */

@@ -1,8 +1,8 @@
 import { isInside } from '../../base/host-paths.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { nameFault } from '../../logs/fault-names.ts';
+import type { ErrorFiles } from '../../logs/rules/file-remedy.ts';
 import { askForWholeLines } from '../../logs/records/cut-lines.ts';
 import { isCutLine } from '../../logs/records/cut-mark.ts';
 import { quoteLine } from '../../logs/quote-line.ts';
@@ -26,11 +26,9 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		return proxy;
 	}
 	const { needsReplacement } = reason;
-	const own = (reason.stepsOnHost ?? reason.steps)(installationOfHost(machine.state)).map((step): Step => ({
-		...step,
-		text: fillPlaceholders(step.text, reason, one, machine),
-		host: step.host ?? machine.name,
-	}));
+	const files = findFiles(reason, one, machine);
+	const advice = (reason.stepsOnHost ?? reason.steps)(installationOfHost(machine.state), files);
+	const own = advice.map((step): Step => ({ ...step, host: step.host ?? machine.name }));
 	const cure =
 		own.length > 0
 			? [...own, ...changeOwner(reason, one, machine)]
@@ -58,12 +56,10 @@ function warnOnHost(error: string, steps: readonly Step[], { state }: Machine): 
 }
 
 /** A rule knows only its line. The host also shows its files. */
-function fillPlaceholders(text: string, reason: LogReason, one: HostComponent, machine: Machine): string {
+function findFiles(reason: LogReason, one: HostComponent, machine: Machine): ErrorFiles {
 	const file = machine.state.files.find(({ path }) => reason.line.includes(path)) ?? findPlace(reason, one, machine);
 	const certificate = reason.line.includes('peer endpoint') ? one.flags['peer-cert-file'] : undefined;
-	return text
-		.replace(/(?<=quorum lint )FILE/, word => shellCommand([file?.path ?? reason.path ?? word]))
-		.replace(/(?<=-text -in )FILE/, word => shellCommand([certificate ?? word]));
+	return { configuration: file?.path ?? reason.path, certificate };
 }
 
 /** The start follows the fix, and never the loss of data that a remedy offers as its last resort. */

@@ -1,6 +1,8 @@
+import { t } from '../../base/localize.ts';
 import { byInstallation, withKubeadm, ifKubeadm, composed } from '../../procedures/remedy.ts';
 import { renewExpired } from '../../procedures/certificate-remedies.ts';
 import { often } from './counting.ts';
+import { withLint } from './file-remedy.ts';
 import { inK3s } from './k3s.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type Explanation, type LogRule } from './rule.ts';
@@ -48,8 +50,12 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			id: 'api-server-encryption-invalid',
 			pattern: /error while parsing file: \[?(resources\[\d+\][\w.[\]]{0,200}): /,
 			because: '{0} cannot use its encryption configuration: {1} is invalid',
-			remedy:
-				'Correct the file of --encryption-provider-config. `quorum lint FILE` shows the line. Keep every key that has encrypted data, and use the same keys on all API servers.',
+			remedy: withLint(command =>
+				t(
+					'Correct the file of --encryption-provider-config. `{0}` shows the line. Keep every key that has encrypted data, and use the same keys on all API servers.',
+					command,
+				),
+			),
 		},
 		{
 			id: 'api-server-audit-policy',

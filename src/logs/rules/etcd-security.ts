@@ -1,6 +1,8 @@
+import { t } from '../../base/localize.ts';
 import { withKubeadm, composed } from '../../procedures/remedy.ts';
 import { renewExpired, etcdCredentials } from '../../procedures/certificate-remedies.ts';
 import { about, often } from './counting.ts';
+import { withOpenssl } from './file-remedy.ts';
 import { inK3s } from './k3s.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
@@ -48,8 +50,12 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 								layer: 'setup',
 								target: 'etcd-peer',
 								because: 'the other members reject the peer certificate of {0}',
-								remedy:
-									'Check its CA, its dates, and that it names the address of this member: `openssl x509 -noout -text -in FILE`. The log of another member has the reason, such as a name that --peer-cert-allowed-cn lacks. Then issue a new one. etcd loads it without a restart.',
+								remedy: withOpenssl(command =>
+									t(
+										'Check its CA, its dates, and that it names the address of this member: `{0}`. The log of another member has the reason, such as a name that --peer-cert-allowed-cn lacks. Then issue a new one. etcd loads it without a restart.',
+										command,
+									),
+								),
 							},
 						],
 					},
@@ -120,8 +126,12 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					layer: 'setup',
 					counts: 'if-lasting',
 					because: 'a client or peer does not accept the certificate of {0}',
-					remedy:
-						'Read the log of the client at the address in the line: it names the reason. Check the dates, the CA and the SANs of the certificate with `openssl x509 -noout -text -in FILE`.',
+					remedy: withOpenssl(command =>
+						t(
+							'Read the log of the client at the address in the line: it names the reason. Check the dates, the CA and the SANs of the certificate with `{0}`.',
+							command,
+						),
+					),
 				},
 				{
 					id: 'etcd-client-without-tls',

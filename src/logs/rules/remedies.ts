@@ -11,6 +11,7 @@ import {
 import { howToReplace } from '../../procedures/member-remedies.ts';
 import { renewExpired, howToNameMember } from '../../procedures/certificate-remedies.ts';
 import { dataDirectory, howToRead, onNode, kubeletSettings, runtimeSettings } from '../../procedures/node-remedies.ts';
+import { withLint } from './file-remedy.ts';
 
 const everywhere = sentences({
 	dataDirectoryMode: 'Set the permissions of the data directory to 0700.',
@@ -24,11 +25,6 @@ const everywhere = sentences({
 	slowDatastore:
 		'Check the latency of the disk with state.db, or of the external database. `quorum diagnose` as root on the server shows whether state.db or its WAL has grown.',
 	arguments: 'Correct the argument. A flag that worked before may be removed in this version.',
-	wrongValue:
-		'Correct it. This version may no longer support it. `quorum lint FILE` shows the line of the configuration file.',
-	wrongArgument:
-		'Correct or remove it. It may be removed in this version. `quorum lint FILE` shows the line of the configuration file.',
-	correctFile: 'Correct the file. `quorum lint FILE` shows the line.',
 	newToken:
 		'On a control plane node, run `kubeadm token create --print-join-command`, and use the command that it prints. Tokens expire after 24 hours by default.',
 	uploadCertificates:
@@ -46,6 +42,16 @@ const approveOnOpenShift = composed(
 /** Remedies that several rules share. */
 export const remedies = {
 	...everywhere,
+	wrongValue: withLint(command =>
+		t('Correct it. This version may no longer support it. `{0}` shows the line of the configuration file.', command),
+	),
+	wrongArgument: withLint(command =>
+		t(
+			'Correct or remove it. It may be removed in this version. `{0}` shows the line of the configuration file.',
+			command,
+		),
+	),
+	correctFile: withLint(command => t('Correct the file. `{0}` shows the line.', command)),
 	embeddedKubelet: composed(
 		'Read agent/logs/kubelet.log in the data directory. Then correct `kubelet-arg` and `node-label`.',
 		dataDirectory,

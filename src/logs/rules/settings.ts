@@ -1,3 +1,5 @@
+import { t } from '../../base/localize.ts';
+import { withLint } from './file-remedy.ts';
 import { remedies } from './remedies.ts';
 import type { LogRule } from './rule.ts';
 
@@ -45,7 +47,9 @@ export const settingRules: readonly LogRule[] = [
 		pattern: /no kind "(\w{1,80}Configuration|Policy|Config)" is registered for version "(?<value>[^"]{1,100})"/,
 		counts: 'if-fatal',
 		because: '{0} does not know the version {2} of {1}',
-		remedy: 'Set apiVersion in that file to a version that this release supports. `quorum lint FILE` shows the line.',
+		remedy: withLint(command =>
+			t('Set apiVersion in that file to a version that this release supports. `{0}` shows the line.', command),
+		),
 	},
 	{
 		id: 'kubeconfig-incomplete',

@@ -54,6 +54,20 @@ describe('The rules for logs', () => {
 		});
 	}
 
+	it('put the files that a host shows into the commands of their remedies', () => {
+		const files = { configuration: '/etc/my file.yaml', certificate: '/pki/peer.crt' };
+		const texts = examples.flatMap(({ program, lines }) => {
+			const reason = matchMessage(lines[0] ?? '', { program, isMixed: program === 'kubeadm' }, lines)?.reason;
+			return reason?.steps(unknownInstallation, files).map(({ text }) => text) ?? [];
+		});
+		assert.deepEqual(
+			texts.filter(text => /(?:quorum lint|-text -in) FILE/.test(text)),
+			[],
+		);
+		assert.ok(texts.some(text => text.includes("`quorum lint '/etc/my file.yaml'`")));
+		assert.ok(texts.some(text => text.includes('`openssl x509 -noout -text -in /pki/peer.crt`')));
+	});
+
 	it('also explain their examples after a text was read and its secrets were removed', () => {
 		const missed = examples.filter(({ id, program, lines }) => {
 			const log = { ...digestLines(lines, `${program}.log`), program };
