@@ -2,17 +2,17 @@ import { t } from '../../base/localize.ts';
 import type { Proposed, Variant } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
-import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
-import { confirmOnHost, stopAndReplace, type MemberFacts } from '../../etcd/steps/member-steps.ts';
+import type { MemberFacts } from '../../etcd/steps/member-steps.ts';
+import { replaceMember } from '../../etcd/steps/replace-member.ts';
 import { explainRun } from '../../host/analysis/last-log.ts';
 import { layerOf } from '../../host/analysis/machine.ts';
 import { firstSentence } from '../../host/reasons/explain-file.ts';
+import { proposeReason } from '../../host/reasons/propose-reason.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { nameFault } from '../../logs/fault-names.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
-import { quoteLine } from '../../logs/quote-line.ts';
 import { manual, type ManualStep, type Step } from '../../model/action.ts';
 import type { Impact } from '../../model/cause.ts';
 import type { CheckId } from '../../model/check-ids.ts';
@@ -117,13 +117,18 @@ function explainMember(
 	findings: readonly Finding[],
 ): Found {
 	const { component, node, pod } = stopped;
+	const { name, steps, ...proposed } = proposeReason(reason, {
+		installation: installationOf(facts),
+		pod,
+		cure: advice => withVote(advice, stopped, facts),
+		replace: advice => replaceMember({ name: member, advice, wasHostRead: false }, facts)?.map(asManual),
+	});
 	return {
-		variant: { ...etcdExits(), ...nameFault(reason) },
+		...proposed,
+		variant: { ...etcdExits(), ...name },
 		breaks: [{ program: component, node }],
-		because: reason.because,
-		evidence: [t('Log of {0}: {1}', pod, quoteLine(reason.line))],
 		impact: impactOf(stopped, facts),
-		action: replacement(reason, member, facts) ?? withVote(reason.steps(installationOf(facts)), stopped, facts),
+		action: steps,
 		anchor: {
 			kind: 'flag',
 			component,
@@ -163,15 +168,6 @@ function followsFromFile(finding: Finding, { component, node, endpoints }: Stopp
 	}
 	const isMissing = check === 'kubernetes/control-plane-pod-missing';
 	return isOwn && (isMissing || (stopped.includes('kube-apiserver') && ofApiServer.includes(check)));
-}
-
-function replacement(reason: LogReason, name: string, facts: EtcdFacts): ManualStep[] | undefined {
-	const listed = reason.needsReplacement ? findReplaceable(name, facts) : undefined;
-	if (!listed) {
-		return undefined;
-	}
-	const checks = confirmOnHost(reason.steps(installationOf(facts)), listedMember(listed), facts);
-	return [...checks, ...stopAndReplace(listed, facts)].map(asManual);
 }
 
 /** The last step brings a member of etcd back. Without quorum, the vote of an empty member can decide an election. */

@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
+import { proposeReason } from '../../host/reasons/propose-reason.ts';
 import { explainError, explainLog, type LogReason } from '../../logs/explain.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
-import { quoteLine } from '../../logs/quote-line.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { conditionOf, textOf, type StatefulSetEtcd } from '../../model/kubernetes.ts';
@@ -118,12 +118,17 @@ function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: P
 	const failure = findStartFailure({ reasons: explained.flatMap(each => each.reasons) });
 	if (failure?.kind === 'log') {
 		const { reason } = failure;
-		const needsRecovery = reason.needsReplacement === true || recoveryReasons.includes(reason.id);
-		return {
-			because: reason.because,
-			evidence: [t('Log of {0}: {1}', member.pod, quoteLine(reason.line))],
-			action: needsRecovery ? [manual(noPlanText())] : [...correct(reason, set, readLog), ...replaceSteps(down, set)],
-		};
+		const recovery = [manual(noPlanText())];
+		const { because, evidence, steps } = proposeReason(reason, {
+			installation: { kind: 'statefulSet', set },
+			pod: member.pod,
+			cure: ([advice]) =>
+				recoveryReasons.includes(reason.id)
+					? recovery
+					: [...correct(reason, advice?.text, set, readLog), ...replaceSteps(down, set)],
+			replace: () => recovery,
+		});
+		return { because, evidence, action: steps };
 	}
 	// A start script writes no level.
 	const ofLastRun = logs.find(log => log.previous === (container !== undefined && isRunning(container)));
@@ -174,8 +179,12 @@ function reasonWithoutRule(
 /** No setting cures these. */
 const recoveryReasons = ['etcd-member-removed', 'etcd-cluster-id-mismatch'];
 
-function correct({ steps, layer }: LogReason, set: StatefulSetEtcd, readLog: ManualStep): ManualStep[] {
-	const remedy = steps({ kind: 'statefulSet', set })[0]?.text;
+function correct(
+	{ layer }: LogReason,
+	remedy: string | undefined,
+	set: StatefulSetEtcd,
+	readLog: ManualStep,
+): ManualStep[] {
 	if (layer === 'setup') {
 		return [editStep(set, remedy ?? t('Correct what the log names.'))];
 	}

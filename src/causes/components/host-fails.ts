@@ -2,16 +2,8 @@ import { hostOf, isLoopback } from '../../base/hosts.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
-import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
-import { listedMember } from '../../etcd/analysis/votes.ts';
-import { awaitVoters, stop } from '../../etcd/steps/steps.ts';
-import {
-	compareAllHosts,
-	confirmOnHost,
-	othersThan,
-	replaceByHand,
-	replacePlan,
-} from '../../etcd/steps/member-steps.ts';
+import { compareAllHosts } from '../../etcd/steps/member-steps.ts';
+import { replaceMember } from '../../etcd/steps/replace-member.ts';
 import { isOwnAddress } from '../../host/analysis/condition.ts';
 import { componentIn, isEmptyServer, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { leaseHolders } from '../../host/analysis/runs.ts';
@@ -365,21 +357,16 @@ function followsFrom(
 
 /** Only members with quorum can give a member new data. */
 function replacement({ machine, steps, beforeReplacement }: HostExplanation, facts: Partial<Facts>): Step[] {
-	const { statuses = [], memberLists = [], now = 0 } = facts;
-	const known = { ...facts, statuses, memberLists, now };
-	const listed = findReplaceable(etcdFlagsOf(machine.state)['name'], known);
 	const installation = installationOfHost(machine.state);
 	if (installation.kind === 'rancher' && isEmptyServer(machine.state)) {
 		const target = { component: 'etcd', name: machine.name, node: nodeNameOf(machine.state), host: machine.name };
 		// The others do not count on its vote, whether they still list it or not.
 		return stateOf(facts)?.reads === 'work' ? rejoinEmptyServer(installation, target) : recover(installation);
 	}
-	if (!listed || stateOf(facts)?.reads !== 'work') {
-		return [compareAllHosts()];
-	}
-	const member = listedMember(listed);
-	const others = othersThan(member, known);
-	const byHand = [stop([member]), ...replaceByHand(listed, known, others.at(-1))];
-	const checks = beforeReplacement ? [] : confirmOnHost(steps, member, known);
-	return [...checks, ...awaitVoters(known, member), replacePlan(member, others, byHand)];
+	const member = {
+		name: etcdFlagsOf(machine.state)['name'],
+		advice: beforeReplacement ? [] : steps,
+		wasHostRead: true,
+	};
+	return replaceMember(member, facts) ?? [compareAllHosts()];
 }

@@ -8,9 +8,9 @@ import type { ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
+import { proposeReason } from '../../host/reasons/propose-reason.ts';
 import failure from '../../logs/checks/failure.ts';
 import { logChecks } from '../../logs/checks/index.ts';
-import { nameFault } from '../../logs/fault-names.ts';
 import type { FoundReason } from '../../logs/find-reasons.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { groupsWith, reasonsOf } from '../../logs/log-reasons.ts';
@@ -59,17 +59,18 @@ export default manualCause({
 		const reasons = new Map<Proposed['variant'], ReasonInLog>();
 		// Of equal candidates, the engine keeps the first.
 		for (const each of [...exact, ...vague]) {
-			const { line, steps, layer, isSymptom = false } = each.reason;
+			const { line, layer, isSymptom = false } = each.reason;
+			const { name, steps } = proposeReason(each.reason, { installation: at, cure: advice => advice });
 			const because = describeAs(nameWriter(each.log, facts), each);
 			const source = logs.length > 1 ? `${nameOfLog(each.log.document)}: ` : '';
 			const proposed: Proposed<ManualStep> = {
-				variant: { ...nameFault(each.reason) },
+				variant: { ...name },
 				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [
 					`${source}${quoteLine(line, each.log.program === undefined ? maxForeignLength : undefined)}`,
 					...quoteEnd(each),
 				],
-				action: steps(at),
+				action: steps,
 				impact: isOfStranger(each, all, logs) ? 'load' : 'redundancy',
 				...(isOfStranger(each, all, logs) && { urgentIf: t('clients fail') }),
 				// A client depends on every server.

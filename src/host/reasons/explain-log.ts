@@ -1,7 +1,6 @@
 import { isInside } from '../../base/host-paths.ts';
 import { t } from '../../base/localize.ts';
 import type { LogReason } from '../../logs/explain.ts';
-import { nameFault } from '../../logs/fault-names.ts';
 import type { ErrorFiles } from '../../logs/rules/file-remedy.ts';
 import { askForWholeLines } from '../../logs/records/cut-lines.ts';
 import { isCutLine } from '../../logs/records/cut-mark.ts';
@@ -17,6 +16,7 @@ import { byHand, readLog, startAgain } from '../analysis/steps.ts';
 import { installationOfHost } from '../../procedures/find-installation.ts';
 import { changeOwner } from './explain-access.ts';
 import { componentFails, type Reason } from './explanation.ts';
+import { proposeReason } from './propose-reason.ts';
 import { findRecipe } from '../../procedures/proof.ts';
 
 /** A reason in the log of a component, with the line of its files that it names. */
@@ -25,26 +25,31 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 	if (proxy) {
 		return proxy;
 	}
-	const { needsReplacement } = reason;
-	const files = findFiles(reason, one, machine);
-	const advice = (reason.stepsOnHost ?? reason.steps)(installationOfHost(machine.state), files);
+	const { name, ...proposed } = proposeReason(reason, {
+		installation: installationOfHost(machine.state),
+		files: findFiles(reason, one, machine),
+		cure: advice => cureOnHost(advice, reason, one, machine),
+	});
+	return {
+		...componentFails(),
+		...name,
+		...proposed,
+		key: identifyReason(reason, one.component),
+		layer: reason.layer,
+		location: locateOn(machine, findPlace(reason, one, machine)),
+		needsReplacement: reason.needsReplacement,
+	};
+}
+
+/** A host alone does not show whether its member can be replaced. Its cause decides that with the checks in these steps. */
+function cureOnHost(advice: readonly Step[], reason: LogReason, one: HostComponent, machine: Machine): Step[] {
 	const own = advice.map((step): Step => ({ ...step, host: step.host ?? machine.name }));
 	const cure =
 		own.length > 0
 			? [...own, ...changeOwner(reason, one, machine)]
 			: [readLog(one, machine, t('Fix what the error says.'))];
 	const steps = warnOnHost(reason.line, cure, machine);
-	return {
-		...componentFails(),
-		...nameFault(reason),
-		key: identifyReason(reason, one.component),
-		layer: reason.layer,
-		because: reason.because,
-		evidence: [quoteLine(reason.line)],
-		location: locateOn(machine, findPlace(reason, one, machine)),
-		needsReplacement,
-		steps: needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine),
-	};
+	return reason.needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine);
 }
 
 function warnOnHost(error: string, steps: readonly Step[], { state }: Machine): Step[] {
