@@ -14,7 +14,7 @@ import { objectExecutor } from './kubernetes/object-executor.ts';
 import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
-import { snapshotHostExecutor } from './snapshots/download.ts';
+import { snapshotHostExecutor } from './ssh/snapshot-executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
 export { lockMembers } from './etcd/member-lock.ts';

@@ -4,7 +4,7 @@ import { outputOf, runOnHost, type SshRun } from '../../../net/ssh/ssh.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { SshAction, SshCondition } from '../../plan.ts';
 import { writeSnapshot } from '../etcd/snapshot.ts';
-import { sshExecutor } from '../ssh/ssh-executor.ts';
+import { sshExecutor } from './ssh-executor.ts';
 
 /** Runs the commands for a snapshot on its node, and downloads it. */
 export function snapshotHostExecutor(
