@@ -9,6 +9,7 @@ import { openChanges, until } from '../../support/node-changes.ts';
 import { Machines } from '../machines.ts';
 import { bootNodes, installCluster } from './cluster.ts';
 import { controlStaticPods } from './services.ts';
+import { openShop } from './shop.ts';
 
 const folder = '/etc/kubernetes';
 
@@ -27,6 +28,8 @@ describe('The change of a cause on a node of kubeadm', function () {
 	before(async () => {
 		machines = new Machines({ deadlineSeconds: 240, usesCgroupV1: true });
 		cluster = await installCluster(await bootNodes(machines, 1));
+		await openShop(cluster);
+		await cluster.kubectl('-n shop rollout status deployment/web --timeout=90s');
 		[host, worker] = cluster.hosts;
 		changes = await openChanges(machines);
 	});
@@ -64,9 +67,6 @@ describe('The change of a cause on a node of kubeadm', function () {
 	it('turns on IP forwarding, also for the next boot, and takes that back', async () => {
 		const file = '/etc/sysctl.d/99-hardening.conf';
 		const state = () => worker.run(`cat /proc/sys/net/ipv4/ip_forward ${file}`);
-		await cluster.kubectl('-n kube-system rollout status deployment/coredns --timeout=90s');
-		const node = await cluster.kubectl('-n kube-system get pods -l k8s-app=kube-dns -o jsonpath={..nodeName}');
-		if (!node.includes(worker.name)) worker = host;
 		await worker.run(`mkdir -p /etc/sysctl.d; echo 'net.ipv4.ip_forward = 0' >${file}; sysctl -p ${file}`);
 		const undo = await cureWith(changes, 'set-kernel-parameter');
 		assert.equal(await state(), '1\nnet.ipv4.ip_forward = 1\n');
