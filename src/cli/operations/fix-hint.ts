@@ -2,7 +2,7 @@ import { localCommand } from '../../base/shell/local-command.ts';
 import { findFix, needsHosts } from '../../model/changes/find-fix.ts';
 import type { CauseOptions } from '../../report/cause-text.ts';
 import type { ChosenSource } from '../choose-source.ts';
-import { resumedOptions } from './operate.ts';
+import { resumedOptions } from './resumed-options.ts';
 
 /** The command that fixes a cause with the access of this diagnosis. Undefined for a source that `quorum fix` does not take. */
 export function fixCommandFor(source: ChosenSource): CauseOptions['fixCommand'] {

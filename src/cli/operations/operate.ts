@@ -11,12 +11,12 @@ import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.
 import { isForApiServer, isPlanOfChanges, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { localCommand } from '../../base/shell/local-command.ts';
-import { withoutVariables } from '../connection-of.ts';
 import { enterOf, enterWithoutEndpoints, withSource } from '../enter.ts';
 import { withKubeconfig } from '../kubernetes-flags.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
 import { withNextStep } from './next-step.ts';
+import { resumedOptions, type ResumeFlags } from './resumed-options.ts';
 import { demandCluster, terminalPlanHost, type TerminalPlanHost } from './terminal-host.ts';
 import { notify, print, printLines } from '../print.ts';
 
@@ -139,8 +139,6 @@ function runnerOf({ connection, secrets }: Entered, { unlock }: OperationFlags) 
 	return { connection: opened, secrets };
 }
 
-type ResumeFlags = OperationFlags & { readonly hosts?: string };
-
 /** Runs one plan of `quorum fix`, which goes on after it. `isResumable`: `quorum plan resume` has the access that it needs. */
 export async function executeFix(
 	plan: Plan,
@@ -175,41 +173,9 @@ async function withTerminalHost(
 	}
 }
 
-/** Options that are also needed to resume a plan. */
-const resumedFlags = [
-	...(['endpoints', 'discoverySrv', 'connection', 'kubeconfig', 'context', 'cacert', 'cert', 'key'] as const),
-	...([
-		'discoverySrvName',
-		'insecureDiscovery',
-		'insecureTransport',
-		'passphraseFile',
-		'user',
-		'passwordFile',
-		'serverName',
-		'insecureSkipTlsVerify',
-		'hosts',
-		'unlock',
-		'yes',
-		'cluster',
-	] as const),
-];
-
 /** The command as the user can run it, without a password or token. */
 export function resumeCommand(id: string, given: ResumeFlags): string {
 	return localCommand(['quorum', 'plan', 'resume', id, ...resumedOptions(given)]);
-}
-
-export function resumedOptions(given: ResumeFlags): string[] {
-	// As options, the values of variables would override a saved connection.
-	const flags = given.connection === undefined ? given : withoutVariables(given);
-	return resumedFlags.flatMap(name => {
-		const value = name === 'user' ? flags.user?.replace(/:.*/s, '') : flags[name];
-		const option = `--${name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`;
-		if (value === false) {
-			return name.startsWith('insecure') ? [`${option}=false`] : [];
-		}
-		return value === undefined ? [] : value === true ? [option] : [option, value];
-	});
 }
 
 /** For a plan of an earlier command. A restore has changed the ID of the cluster since, but its plan has the old one. */

@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { localCommand } from '../../base/shell/local-command.ts';
 import { OptionsRequired, type WayForward } from '../../operations/recovery/choices/options-required.ts';
-import { resumedOptions } from './operate.ts';
+import { resumedOptions } from './resumed-options.ts';
 import type { HostsFlags } from './survey-hosts.ts';
 
 /** One line for each way, with the full command. `createdBy` has the arguments without those for access and consent. */
