@@ -21,6 +21,8 @@ const usualErrors = [
 	// The API server and etcd, about single requests.
 	/failing open|^rejected connection(?!.{0,300}(?:x509|certificate).{0,200}\[…\]$)|http: Handler timeout|post-timeout activity|client disconnected|http2: stream closed/,
 	/Error proxying data|because it is being terminated/,
+	// etcd with authentication logs this for each diagnosis that uses the certificate of a member.
+	/^cannot find a user for permission check/,
 ];
 
 const noise = new RegExp(usualErrors.map(({ source }) => source).join('|'), 'i');

@@ -82,7 +82,12 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 		});
 
 		it('cures it with that command', async () => {
-			const output = await expect(`${confirmed} --window 1s`, 0, /Changed:\n- Repair etcd on etcd-2/, /No cause is left/);
+			const output = await expect(
+				`${confirmed} --window 1s`,
+				0,
+				/Changed:\n- Repair etcd on etcd-2/,
+				/No cause is left/,
+			);
 			undo = /To undo, run: (.+)/.exec(output)?.[1];
 			assert.deepEqual([await accessToKey(second), countJournals()], ['root:etcd 640', 1]);
 			await cluster.etcdctl('endpoint health');
@@ -101,21 +106,21 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 	});
 
 	describe('with a stopped member', () => {
-	it('fixes one cause after the other, from a cluster without quorum', async () => {
-		await first.run('systemctl stop etcd');
-		await breakKey(third);
-		const output = await expect(fix('--unlock --yes --cluster etcd-1+etcd-2+etcd-3'), 0, /No cause is left/);
-		assert.equal(output.match(/^- Repair etcd on/gm)?.length, 2, output);
-		await cluster.etcdctl('endpoint health');
-		assert.equal(await cluster.etcdctl('get kept --print-value-only'), 'value\n');
-	});
+		it('fixes one cause after the other, from a cluster without quorum', async () => {
+			await first.run('systemctl stop etcd');
+			await breakKey(third);
+			const output = await expect(fix('--unlock --yes --cluster etcd-1+etcd-2+etcd-3'), 0, /No cause is left/);
+			assert.equal(output.match(/^- Repair etcd on/gm)?.length, 2, output);
+			await cluster.etcdctl('endpoint health');
+			assert.equal(await cluster.etcdctl('get kept --print-value-only'), 'value\n');
+		});
 
-	it('leaves a member that someone has turned off to a person', async () => {
-		const journals = countJournals();
-		await first.run('systemctl disable --now etcd');
-		await expect(unattended(), 1, /No changes were made/, /needs your own approval.*on purpose/);
-		assert.equal(countJournals(), journals);
-		assert.equal(await first.run('systemctl is-active etcd || true'), 'inactive\n');
-	});
+		it('leaves a member that someone has turned off to a person', async () => {
+			const journals = countJournals();
+			await first.run('systemctl disable --now etcd');
+			await expect(unattended(), 1, /No changes were made/, /needs your own approval.*on purpose/);
+			assert.equal(countJournals(), journals);
+			assert.equal(await first.run('systemctl is-active etcd || true'), 'inactive\n');
+		});
 	});
 });

@@ -112,6 +112,14 @@ describe('errors that recur and have not ended', () => {
 		);
 	});
 
+	it('leave out what repeated diagnoses make etcd log', () => {
+		const count = (msg: string) => {
+			const lineAt = (second: number) => JSON.stringify({ level: 'warn', ts: iso(second), msg, 'user-name': 'etcd-1' });
+			return find(every(5, 13).map(lineAt), 61, 'etcd').length;
+		};
+		assert.deepEqual(['cannot find a widget', 'cannot find a user for permission check'].map(count), [1, 0]);
+	});
+
 	describe('in the logs of real nodes', () => {
 		const recordings = readNodeRecordings();
 		const findAll = (name: string) =>
