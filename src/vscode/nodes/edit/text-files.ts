@@ -13,7 +13,7 @@ import {
 export interface TextSource {
 	/** Undefined if there is no such file. */
 	read(uri: Uri): Promise<{ readonly text: string; readonly modifiedAt: number } | undefined>;
-	write?(uri: Uri, content: Uint8Array): Promise<void>;
+	readonly write?: (uri: Uri, content: Uint8Array) => Promise<void>;
 }
 
 /** Single texts as a file system. */
@@ -21,6 +21,9 @@ export class TextFiles implements FileSystemProvider {
 	readonly #source: TextSource;
 	readonly #changed = new EventEmitter<FileChangeEvent[]>();
 	readonly onDidChangeFile = this.#changed.event;
+	readonly createDirectory = refuse;
+	readonly delete = refuse;
+	readonly rename = refuse;
 
 	constructor(source: TextSource) {
 		this.#source = source;
@@ -42,10 +45,7 @@ export class TextFiles implements FileSystemProvider {
 
 	async writeFile(uri: Uri, content: Uint8Array): Promise<void> {
 		await this.#demand(uri);
-		if (!this.#source.write) {
-			throw FileSystemError.NoPermissions(uri);
-		}
-		await this.#source.write(uri, content);
+		await (this.#source.write ?? refuse)(uri, content);
 	}
 
 	watch(): Disposable {
@@ -54,18 +54,6 @@ export class TextFiles implements FileSystemProvider {
 
 	readDirectory(): [] {
 		return [];
-	}
-
-	createDirectory(uri: Uri): never {
-		throw FileSystemError.NoPermissions(uri);
-	}
-
-	delete(uri: Uri): never {
-		throw FileSystemError.NoPermissions(uri);
-	}
-
-	rename(uri: Uri): never {
-		throw FileSystemError.NoPermissions(uri);
 	}
 
 	dispose(): void {
@@ -79,4 +67,8 @@ export class TextFiles implements FileSystemProvider {
 		}
 		return file;
 	}
+}
+
+function refuse(uri: Uri): never {
+	throw FileSystemError.NoPermissions(uri);
 }
