@@ -1,5 +1,6 @@
 import { checks as etcdChecks } from '../etcd/checks/index.ts';
-import { causes as etcdCauses } from '../causes/etcd/index.ts';
+import { withMemberEdits } from '../causes/components/known-values.ts';
+import { causes as causesOfEtcd } from '../causes/etcd/index.ts';
 import { clusterCauses } from '../causes/index.ts';
 import { clusterChecks } from '../kubernetes/checks/index.ts';
 import etcdPodFails from '../causes/components/etcd-pod-fails.ts';
@@ -29,6 +30,8 @@ import { logChecks } from '../logs/checks/index.ts';
 import { hasKubernetes, type Rules } from './rules.ts';
 import { stopsWorkload } from '../kubernetes/analysis/workloads/stopped.ts';
 import { readingPods } from '../kubernetes/analysis/workloads/unsettled-pods.ts';
+
+const etcdCauses = causesOfEtcd.map(withMemberEdits);
 
 /** Checks for a Kubernetes cluster and its etcd. */
 export const allChecks: readonly Check[] = [...clusterChecks, ...etcdChecks];

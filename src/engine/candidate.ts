@@ -2,7 +2,7 @@ import type { ActionStep, Step } from '../model/action.ts';
 import type { Explanation } from '../model/cause.ts';
 import { worstImpact } from '../model/impact.ts';
 import type { Component } from './component.ts';
-import type { Facts } from '../model/facts.ts';
+import type { Facts, From } from '../model/facts.ts';
 import type { Anchor, Finding, Location } from '../model/finding.ts';
 import type { Premises, Span } from './premises.ts';
 
@@ -35,11 +35,21 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	/** IDs of causes that it leads to if they are about the same member or object. These come after it, and it is as urgent as they are. */
 	readonly leadsTo?: readonly string[];
 	readonly reliesOn?: Premises;
+	readonly mayBeSetting?: MayBeSetting | undefined;
 	/** When the fault existed. It explains nothing that began before it, or after its end. */
 	readonly span?: Span;
 	readonly sameFault?: SameFault;
 	/** Hosts on which no other action may start or change anything. */
 	readonly offLimits?: OffLimits;
+}
+
+/** A setting of these members can be the reason. If Quorum knows the edit for each, the edits replace the action. */
+export interface MayBeSetting {
+	readonly members: readonly From[];
+	/** What points to the setting: errors, or its flag. */
+	readonly errors: readonly string[];
+	/** What follows the edits. */
+	readonly nextSteps?: readonly Step[];
 }
 
 /** For a fault that several members or nodes can have. Those that no fact refutes become one cause. */

@@ -1,5 +1,7 @@
 import { hostOf } from '../../base/hosts.ts';
 import type { RenderedComponent, RenderedSetting } from '../../config/kubeadm/rendered.ts';
+import type { Cause } from '../../engine/cause.ts';
+import { findHostState } from '../../etcd/analysis/process/running-flags.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { stepsOfFileChange } from '../../host/changes/file-steps.ts';
 import { proposeEdit } from '../../host/changes/propose/propose-edit.ts';
@@ -42,4 +44,21 @@ export function correctMember(state: HostState | undefined, failure: Failure, fa
 	const change = proposeEdit(etcd, machine, failure, knowledge);
 	const steps = change && isRecentlyEdited(change.path, machine.state) ? stepsOfFileChange(change, etcd, machine) : [];
 	return addMembers(steps, machine, facts).map(step => nameHost({ ...step, kind: 'manual' }));
+}
+
+/** The causes of etcd load without lint and the readers of files. So their edits are added where hosts can be among the facts. */
+export function withMemberEdits(cause: Cause): Cause {
+	return {
+		...cause,
+		*find(facts, ...rest) {
+			for (const proposed of cause.find(facts, ...rest)) {
+				const { members = [], errors = [], nextSteps = [] } = proposed.mayBeSetting ?? {};
+				// A flag admits no other edit than its own.
+				const reason = errors.every(error => error.startsWith('--')) ? 'other' : 'log';
+				const edits = members.map(each => correctMember(findHostState(each, facts), { errors, reason }, facts));
+				const isKnown = edits.length > 0 && edits.every(({ length }) => length > 0);
+				yield isKnown ? { ...proposed, action: [...edits.flat(), ...nextSteps] } : proposed;
+			}
+		},
+	};
 }

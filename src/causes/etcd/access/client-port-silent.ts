@@ -6,7 +6,6 @@ import { isHeard, readMemberViews } from '../../../etcd/analysis/links/member-vi
 import { findingsAbout, nameOf } from '../../../etcd/analysis/names.ts';
 import { usesPeerTls } from '../../../etcd/analysis/peer-reach.ts';
 import { classifyRefusal, explainRefusal } from '../../../etcd/analysis/process/explain-refusal.ts';
-import { findHostState } from '../../../etcd/analysis/process/running-flags.ts';
 import { findRunningMembers, mayBeEtcd } from '../../../etcd/analysis/process/running-member.ts';
 import { outageSymptoms } from '../../../etcd/analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../../../etcd/analysis/quorum.ts';
@@ -19,7 +18,6 @@ import { stepMember } from '../../../etcd/analysis/votes.ts';
 import { diagnoseMembers } from '../../../etcd/steps/host-steps.ts';
 import { giveCpu } from '../../../etcd/steps/slowness-steps.ts';
 import type { Explanation } from '../../../model/cause.ts';
-import { correctMember } from '../../components/known-values.ts';
 
 /**
  * The process of a member runs, but its client port is closed or does not respond. It still votes if its peers receive
@@ -36,13 +34,9 @@ export default manualCause({
 		const running = findRunningMembers(facts);
 		for (const [refusal, alike] of Map.groupBy(running, classifyRefusal)) {
 			const replies = alike.map(({ reply }) => reply);
-			const errors = replies.map(({ silence }) => silence.message);
-			const edits = replies.flatMap(each =>
-				correctMember(findHostState(each, facts), { errors, reason: 'log' }, facts),
-			);
 			yield {
 				...explainRefusal(refusal, alike),
-				...(edits.length > 0 && { action: edits }),
+				mayBeSetting: { members: replies, errors: replies.map(({ silence }) => silence.message) },
 				impact: statuses.every(isDown) ? 'outage' : 'load',
 				reliesOn: { silent: replies },
 				anchor: etcdFlagAnchor(['listen-client-urls'], replies[0]),

@@ -3,7 +3,7 @@ import { newestOf, sampleValue } from '../../../etcd/analysis/counters.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { objectsByResource } from '../../../etcd/analysis/load-by-resource.ts';
 import { findingsAbout, nameOf } from '../../../etcd/analysis/names.ts';
-import { findHostState, readRunningFlags } from '../../../etcd/analysis/process/running-flags.ts';
+import { readRunningFlags } from '../../../etcd/analysis/process/running-flags.ts';
 import { atLeastAdvised } from '../../../etcd/analysis/quota-proposal.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import {
@@ -33,7 +33,6 @@ import {
 } from '../../../etcd/steps/space-steps.ts';
 import { awaitVoters, restart } from '../../../etcd/steps/steps.ts';
 import { compactsAutomatically } from '../../../model/flags.ts';
-import { correctMember } from '../../components/known-values.ts';
 
 /**
  * A database has reached its space quota, or soon will. The first step depends on what uses the space: a smaller quota,
@@ -93,6 +92,13 @@ export default cause({
 				...objectsByResource(facts.apiServerMetrics),
 			],
 			action,
+			mayBeSetting: hasStatus
+				? {
+						members: full.map(({ from }) => from),
+						errors: ['--quota-backend-bytes'],
+						nextSteps: isReached ? [disarmPlan(facts)] : [],
+					}
+				: undefined,
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
 			anchor: etcdFlagAnchor(['quota-backend-bytes'], shown.from),
 		};
@@ -151,12 +157,6 @@ const largestQuotaBytes = 8 * GiB;
 function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: boolean, facts: QuotaFacts): Step[] {
 	const largest = Math.max(...sizes.map(({ quotaBytes }) => quotaBytes));
 	const disarm = isReached ? [disarmPlan(facts)] : [];
-	const edits = full.map(({ from }) =>
-		correctMember(findHostState(from, facts), { errors: ['--quota-backend-bytes'], reason: 'other' }, facts),
-	);
-	if (edits.every(({ length }) => length > 0)) {
-		return [...edits.flat(), ...disarm];
-	}
 	const raise = (members: readonly StepMember[], bytes: number): Step =>
 		restart(members, { setFlags: [`--quota-backend-bytes=${atLeastAdvised(bytes, largest)}`] });
 	if (full.every(({ quotaBytes }) => quotaBytes < largest)) {

@@ -15,7 +15,6 @@ import { etcdctl, quorum, respondingVoters, restart } from '../../../etcd/steps/
 import { findHostState } from '../../../etcd/analysis/process/running-flags.ts';
 import { sameUrl } from '../../../model/members.ts';
 import { etcdFlagsOf } from '../../../model/rancher.ts';
-import { correctMember } from '../../components/known-values.ts';
 
 type Peer = Reply<PeerConnection>;
 type PeerFacts = Pick<Facts, 'peerConnections' | 'statuses'> & Partial<Pick<Facts, 'manifests' | 'hosts'>>;
@@ -49,6 +48,7 @@ export default cause({
 					because,
 					evidence: [...seen, t('{0} itself runs and responds to clients.', name)],
 					action: repair(peer, facts),
+					mayBeSetting: isAdvertised(peer, facts) ? { members: [peer], errors: ['--listen-peer-urls'] } : undefined,
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], peer),
 					reliesOn: { oneLife: [peer] },
@@ -60,6 +60,12 @@ export default cause({
 		}
 	},
 });
+
+/** A member that still advertises this URL has not moved. */
+function isAdvertised(peer: Peer, facts: PeerFacts): boolean {
+	const host = findHostState(peer, facts);
+	return host !== undefined && sameUrl(etcdFlagsOf(host)['initial-advertise-peer-urls'] ?? '', peer.endpoint);
+}
 
 /** A handshake that only ends early can also be due to a proxy or to the network. */
 function hasOtherScheme(peer: Peer): boolean {
@@ -84,13 +90,6 @@ function silenceInWords(peer: Peer, { peerConnections }: PeerFacts): string | un
 
 /** If no working peer has the scheme of this URL, the member list is wrong, and not the member. */
 function repair(peer: Peer, facts: PeerFacts): Step[] {
-	const host = findHostState(peer, facts);
-	// A member that still advertises this URL has not moved.
-	const isAdvertised = host && sameUrl(etcdFlagsOf(host)['initial-advertise-peer-urls'] ?? '', peer.endpoint);
-	const edit = isAdvertised ? correctMember(host, { errors: ['--listen-peer-urls'], reason: 'other' }, facts) : [];
-	if (edit.length > 0) {
-		return edit;
-	}
 	const member = stepMember(answersOf(facts.statuses).find(({ answer }) => answer.memberId === peer.memberId) ?? peer);
 	const isUsual = answersOf(facts.peerConnections).some(({ endpoint }) => isPlain(endpoint) === isPlain(peer.endpoint));
 	if (hasOtherScheme(peer) && isUsual) {
