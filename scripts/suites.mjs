@@ -39,6 +39,7 @@ const safetyFiles = inServers([
 	...['safe-recovery-api-server', 'safe-recovery-damaged', 'safe-recovery-histories', 'safe-recovery-unread'],
 	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
 ]);
+const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix']);
 const walkFiles = ['test/e2e/walk.test.ts'];
 
 /** CI runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
@@ -107,6 +108,14 @@ export const suites = {
 		needs: { ...window, namespaces: true },
 		alone: true,
 	},
+	// Each of their hosts has a systemd. Beside other suites, a diagnosis reports the lack of CPU.
+	changes: {
+		size: 'integration',
+		files: changeFiles,
+		needs: { ...allEtcd, namespaces: true, sshd: true, drills: true },
+		atOnce: 1,
+		alone: true,
+	},
 	faults: {
 		size: 'integration',
 		files: [faultMatrix],
@@ -119,7 +128,7 @@ export const suites = {
 	servers: {
 		size: 'integration',
 		files: ['test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
-		except: safetyFiles,
+		except: [...safetyFiles, ...changeFiles],
 		without: '@alone',
 		needs: { ...servers, builtKubernetes: true, diskTools: true, namespaces: true, drills: true },
 	},
@@ -158,6 +167,13 @@ export const suites = {
 		size: 'lab',
 		files: ['test/drills/kubeadm/lab.test.ts'],
 		needs: { namespaces: true, sshd: true, drillNodes: true },
+		alone: true,
+	},
+	'drill-changes': {
+		size: 'lab',
+		files: ['node-changes', 'machine-changes'].map(name => `test/drills/kubeadm/${name}.test.ts`),
+		needs: { namespaces: true, sshd: true, drillNodes: true },
+		atOnce: 1,
 		alone: true,
 	},
 	'drill-window': {
