@@ -154,7 +154,7 @@ describe('A window with a kubeconfig and SSH to the node @release', function () 
 		await pressInPlan(window, 'Run Plan');
 		await planOf(window, 'Restore deleted objects: completed').waitFor();
 		assert.deepEqual(JSON.parse((await server.request('GET', pathOf('prices'))).body).data, prices.data);
-		assert.equal((await server.request('GET', pathOf('stock'))).status, 404);
+		await assert.rejects(server.request('GET', pathOf('stock')), /: 404 /);
 	});
 
 	it('lists what else the cluster lacks, with check boxes', async () => {
