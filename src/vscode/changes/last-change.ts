@@ -38,7 +38,8 @@ export async function readLastChange(cluster: Cluster): Promise<Html | undefined
 		state === 'completed'
 			? t('Last change, at {0}: {1}.', time, title)
 			: t('The plan "{0}" stopped at {1}, and may have left changes.', title, time);
-	return html`<p class="note actions">
-		<span>${prose(sentence)}</span> <a href="${commandLink(pageCommands.undo, cluster.key, id)}">${t('Undo…')}</a>
-	</p>`;
+	return html`<p class="note actions last-change">
+			<span>${prose(sentence)}</span> <a href="${commandLink(pageCommands.undo, cluster.key, id)}">${t('Undo…')}</a>
+		</p>
+		${{ html: '<style>p.note.last-change { margin-bottom: 16px; }</style>' }}`;
 }
