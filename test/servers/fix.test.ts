@@ -58,9 +58,23 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 		await expect('quorum fix --dry-run', 2, /Name the cluster to fix/);
 	});
 
+	it('runs the plan that a cause names, with the certificates of the hosts', async () => {
+		const { ca, client } = cluster.authorities.own;
+		const [memberID] = /(?<="MemberID" : )\d+/.exec(await cluster.etcdctl('endpoint status -w fields'));
+		const alarm = JSON.stringify({ action: 'ACTIVATE', alarm: 'NOSPACE', memberID });
+		const curl = `curl -fsS --cacert ${ca.cert} --cert ${client.cert} --key ${client.key}`;
+		await machines.run(`${curl} -d '${alarm}' ${cluster.endpoints[0]}/v3/maintenance/alarm`);
+		await assert.rejects(cluster.etcdctl('put other value'), /space exceeded/);
+		await expect(unattended(), 0, /Changed:\n- Disarm/, /No cause is left/);
+		await cluster.etcdctl('put other value');
+	});
+
 	describe('with a key that etcd cannot read', () => {
-		let confirmed, undo;
-		before(() => breakKey(second));
+		let confirmed, undo, journals;
+		before(() => {
+			journals = countJournals();
+			return breakKey(second);
+		});
 
 		it('is named by the diagnosis', async () => {
 			await expect(`quorum diagnose ${access} --window 0`, 1, new RegExp(`run: quorum fix ${access} --unlock\n`));
@@ -70,7 +84,7 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 			const output = await expect(fix('--dry-run --unlock --yes'), 1, /chgrp etcd .*server\.key/, /Left:\n- /);
 			confirmed = /To fix without questions, run: (.+)/.exec(output)?.[1];
 			assert.equal(confirmed, `quorum fix ${access} --unlock --yes --cluster ${id}`);
-			assert.deepEqual([await accessToKey(second), countJournals()], ['root:root 600', 0]);
+			assert.deepEqual([await accessToKey(second), countJournals()], ['root:root 600', journals]);
 		});
 
 		it('refuses without the right --cluster, without --unlock, and without a terminal to ask in', async () => {
@@ -78,7 +92,7 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 			await expect(fix('--unlock --yes --cluster other'), 2, /not other/);
 			await expect(fix(`--yes --cluster ${id}`), 2, /Add --unlock/);
 			await expect(fix('--unlock'), 2, /Cannot ask for confirmation/);
-			assert.deepEqual([await accessToKey(second), countJournals()], ['root:root 600', 0]);
+			assert.deepEqual([await accessToKey(second), countJournals()], ['root:root 600', journals]);
 		});
 
 		it('cures it with that command', async () => {
@@ -89,7 +103,7 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 				/No cause is left/,
 			);
 			undo = /To undo, run: (.+)/.exec(output)?.[1];
-			assert.deepEqual([await accessToKey(second), countJournals()], ['root:etcd 640', 1]);
+			assert.deepEqual([await accessToKey(second), countJournals()], ['root:etcd 640', journals + 1]);
 			await cluster.etcdctl('endpoint health');
 		});
 
