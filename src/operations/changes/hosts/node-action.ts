@@ -58,6 +58,8 @@ const work = v.object({
 	bystanders: texts,
 	/** False if a restart would make the kubelet read a change that is not part of the plan. */
 	mayRestartKubelet: flag,
+	/** The etcd pod that restarts, if the API server of the host has no other etcd and may restart with it. */
+	etcdOfApiServer: v.exactOptional(text),
 	/** The kubelet sees a change behind a link only when it lists its folder again. */
 	hasLinks: flag,
 	/** The kubelet ends or replaces its pods with the new settings. */

@@ -10,6 +10,7 @@ export function listInterruptions(work: NodeWork, state: HostState): string[] {
 	const restarted = work.services.filter(({ worked, action }) => worked && action === 'restart');
 	return [
 		...(work.replacesPods ? describeReplacedPods(work) : restarted.map(service => describeRestart(service, work))),
+		...(work.etcdOfApiServer === undefined ? [] : [t('The API server on {0} can restart with its etcd.', work.name)]),
 		...restarted.flatMap(service => describeUnread(service, work, state)),
 	];
 }

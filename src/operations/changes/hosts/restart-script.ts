@@ -14,6 +14,9 @@ live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ
  * The processes of a pod are found by its UID, which is in the name of its log folder and in their cgroup. A kubelet that has
  * never reached an API server neither stops a changed pod nor starts the new one, and a failed pod waits up to 5 minutes. A
  * restart of the kubelet ends both. No process is ended unless a kubelet runs that starts it again.
+ *
+ * An API server without its etcd lets requests hang, and the kubelet waits for some before it starts a pod: for over a minute,
+ * and for two after its own restart. So `end_api_server` ends one that waits for this etcd, and the requests are refused at once.
  */
 const library = `${liveMembers}
 await() { left=$(($1 * 2)); shift; until "$@"; do [ $left -gt 0 ] || return 1; left=$((left - 1)); sleep 0.5; done; }
@@ -46,15 +49,22 @@ end_old() {
 	kill $old 2>/dev/null; kill -s CONT $old 2>/dev/null
 	await 10 have_ended || { kill -s KILL $old 2>/dev/null; await 10 have_ended || :; }
 }
+end_api_server() {
+	[ "$1" = "$etcd_of_api_server" ] && has_kubelet || return
+	hanging=$(pids kube-apiserver)
+	[ -n "$hanging" ] && kill -s KILL $hanging 2>/dev/null
+}
 restart_pod() {
 	logs=$(pod_logs "$1") old=$(pod_pids "$1")
 	if [ -z "$old" ] || [ "$2" = failing ]; then
+		end_api_server "$1"
 		refresh || return
 		old=$(pod_pids "$1")
 		end_old
 	else
 		await "$notice_seconds" have_ended || end_old
-		await 15 has_new_log "$1" || refresh
+		! await 3 has_new_log "$1" || return 0
+		if end_api_server "$1"; then refresh; else await 12 has_new_log "$1" || refresh; fi
 	fi
 }`;
 
@@ -63,11 +73,12 @@ const noticeSeconds = { watched: 5, listed: 25 };
 
 /** Defines `restart_new`, `restart_old` and `is_member_healthy`. */
 export function restartFunctions(work: NodeWork): string {
-	const { services, mayRestartKubelet, hasLinks } = work;
+	const { services, mayRestartKubelet, hasLinks, etcdOfApiServer = '' } = work;
 	const chain = (verbOf: (service: NodeService) => Verb): string =>
 		[...services.flatMap(service => commandFor(service, verbOf(service))), ':'].join(' && ');
 	return `${library}
 refreshed= may_refresh=${mayRestartKubelet ? 'yes' : ''} notice_seconds=${hasLinks ? noticeSeconds.listed : noticeSeconds.watched}
+etcd_of_api_server=${shellCommand([etcdOfApiServer])}
 restart_new() { ${chain(({ action }) => action)}; }
 restart_old() { ${chain(({ back }) => back)}; }
 is_member_healthy() { ${healthCheck(work)}; }`;

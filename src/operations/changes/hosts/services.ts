@@ -133,6 +133,21 @@ export function listBystanders(services: readonly NodeService[], state: HostStat
 	return own.length === 0 ? [] : awaited.map(({ component }) => component);
 }
 
+const onlyLocalEtcd = /^https?:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):\d+$/;
+
+/** Not if the API server has its own restart in the plan, or would then read a change that is not part of it. */
+export function findEtcdOfApiServer(services: readonly NodeService[], state: HostState): string | undefined {
+	const server = componentIn(state, 'kube-apiserver');
+	const mayRestart =
+		server?.supervisor === 'static-pod' &&
+		onlyLocalEtcd.test((server.process ?? server).flags['etcd-servers'] ?? '') &&
+		services.every(({ component }) => component !== server.component) &&
+		findOutdatedFiles(server, state).length === 0;
+	return mayRestart
+		? services.find(({ component, action }) => component === 'etcd' && action !== 'none')?.pod
+		: undefined;
+}
+
 /** A restart would also apply what someone has changed in the kubelet's files since it started. */
 export function mayRestartKubelet(state: HostState): boolean {
 	const agent = agentOf(state);

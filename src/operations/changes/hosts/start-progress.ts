@@ -21,8 +21,9 @@ export interface StartView {
 
 /** The startup probes of kubeadm allow as long. */
 export const startLimitMs = 250_000;
-/** Quorum defaults: for a process to appear, to show that it stays, and for a member to find its leader. */
-const launchMs = 120_000;
+/** A kubelet that restarts beside an API server that hangs starts no pod for 2 minutes. */
+const launchMs = 180_000;
+/** Quorum defaults: for a process to show that it stays, and for a member to find its leader. */
 const steadyMs = 5000;
 const electionMs = 45_000;
 /** Quorum default: how long a component gets that did not work before. */

@@ -14,7 +14,7 @@ import { memberComponents } from '../../../changes/hosts/member-probe.ts';
 import type { NodeService, NodeWork, SavedFile } from '../../../changes/hosts/node-action.ts';
 import { listInterruptions } from '../../../changes/hosts/node-notes.ts';
 import type { HostWork } from '../../../changes/hosts/node-steps.ts';
-import { listBystanders, listServices, mayRestartKubelet, type HostChanges } from '../../../changes/hosts/services.ts';
+import { findEtcdOfApiServer, listBystanders, listServices, mayRestartKubelet, type HostChanges } from '../../../changes/hosts/services.ts';
 import { chooseTimerSeconds } from '../../../changes/hosts/timer.ts';
 import { findVoteObstacle, isOutOfQuorum } from '../../../changes/hosts/votes.ts';
 import type { ChangeContext, TextChange } from '../../../changes/request.ts';
@@ -101,6 +101,7 @@ function describeWork(
 ): Omit<NodeWork, 'replacesPods' | 'salt' | 'files'> {
 	const works = others.map(workOf);
 	const hasOldState = edits.length > 0 || others.some(({ kind }) => kind !== 'run-service');
+	const etcdOfApiServer = findEtcdOfApiServer(services, state);
 	const texts = [...edits.map(({ after }) => after), ...state.files.map(({ text }) => text)];
 	return {
 		planId,
@@ -115,6 +116,7 @@ function describeWork(
 		services,
 		bystanders: listBystanders(services, state),
 		mayRestartKubelet: mayRestartKubelet(state),
+		...(etcdOfApiServer !== undefined && { etcdOfApiServer }),
 		hasLinks: edits.some(({ path, target }) => path !== target),
 		...(hasOldState && { timerSeconds: timerSeconds ?? chooseTimerSeconds(texts) }),
 	};
