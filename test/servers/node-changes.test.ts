@@ -56,7 +56,8 @@ describe('A change to a host with etcd under systemd', function () {
 
 	afterEach(async () => {
 		for (const host of hosts) {
-			await host.run(`systemctl start ssh; systemctl stop 'quorum-put-back-*'`);
+			await host.run(`systemctl start ssh; systemctl stop 'quorum-put-back-*'; rm -f /etc/default/.etcd.quorum-*
+				[ ! -L ${path} ] || mv -f "$(readlink ${path})" ${path}`);
 			const isChanged = (await read(host)) !== originals.get(host);
 			if (isChanged) await host.run(`cat >${path}`, originals.get(host));
 			await host.run(`systemctl reset-failed; systemctl --no-block ${isChanged ? 'restart' : 'start'} etcd`);

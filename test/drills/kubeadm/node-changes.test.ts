@@ -9,7 +9,6 @@ const apiServer = `${manifests}/kube-apiserver.yaml`;
 const kubeletConfig = '/var/lib/kubelet/config.yaml';
 const kubeletFlags = '/var/lib/kubelet/kubeadm-flags.env';
 
-const withFlag = (flag: string) => (text: string) => text.replace(/^( +- )(kube-\S+|etcd)\n/m, `$&$1${flag}\n`);
 const withOtherFolder = (text: string) => text.replace(/^staticPodPath: .*/m, 'staticPodPath:\n  /etc/kubernetes/pods');
 
 describe('A change to a kubeadm node', function () {
@@ -81,17 +80,20 @@ describe('A change to a kubeadm node', function () {
 
 	it('replaces a static pod, and leaves no other file among the manifests', async () => {
 		const listed = await controlPlane.run(`ls -A ${manifests}`);
-		await changes.complete(await planEdit(controlPlane, `${manifests}/etcd.yaml`, withFlag('--max-wals=7')));
+		const edit = text => text.replace(/^( +- )etcd\n/m, '$&$1--max-wals=7\n');
+		await changes.complete(await planEdit(controlPlane, `${manifests}/etcd.yaml`, edit));
 		assert.match(await controlPlane.run('pgrep -ax etcd'), /--max-wals=7/);
 		assert.equal(await controlPlane.run(`ls -A ${manifests}`), listed);
 		assert.equal(await cluster.request('/readyz'), 'ok');
 	});
 
 	it('is put back if the API server exits, and shows its error', async () => {
-		const error = await assertPutBack(controlPlane, apiServer, withFlag('--audit-policy-file=/etc/hosts'));
+		// Lint cannot know what is in that file.
+		const edit = text => text.replace(/(--audit-policy-file=).*/, '$1/etc/kubernetes/pki/ca.crt');
+		const error = await assertPutBack(controlPlane, apiServer, edit);
 		assert.match(error, /^kube-apiserver on cp-1 exited after its start\. Its error: .*audit policy/);
 		assert.equal(await cluster.request('/readyz'), 'ok');
-		assert.doesNotMatch(await controlPlane.run('pgrep -ax kube-apiserver'), /audit-policy-file/);
+		assert.doesNotMatch(await controlPlane.run('pgrep -ax kube-apiserver'), /audit-policy-file=\S+ca\.crt/);
 	});
 
 	it('is put back if the kubelet no longer finds the static pods', async () => {

@@ -14,7 +14,13 @@ import { memberComponents } from '../../../changes/hosts/member-probe.ts';
 import type { NodeService, NodeWork, SavedFile } from '../../../changes/hosts/node-action.ts';
 import { listInterruptions } from '../../../changes/hosts/node-notes.ts';
 import type { HostWork } from '../../../changes/hosts/node-steps.ts';
-import { findEtcdOfApiServer, listBystanders, listServices, mayRestartKubelet, type HostChanges } from '../../../changes/hosts/services.ts';
+import {
+	findEtcdOfApiServer,
+	listBystanders,
+	listServices,
+	mayRestartKubelet,
+	type HostChanges,
+} from '../../../changes/hosts/services.ts';
 import { chooseTimerSeconds } from '../../../changes/hosts/timer.ts';
 import { findVoteObstacle, isOutOfQuorum } from '../../../changes/hosts/votes.ts';
 import type { ChangeContext, TextChange } from '../../../changes/request.ts';
