@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { plainSecret } from '../support/secret-kinds.ts';
@@ -34,7 +34,7 @@ describe('Editing the file of a node @release', function () {
 
 	before(async () => {
 		dir = makeTempDir('e2e');
-		['infra', 'bin', 'config/quorum'].forEach(folder => mkdirSync(join(dir, folder), { recursive: true }));
+		['infra', 'config/quorum'].forEach(folder => mkdirSync(join(dir, folder), { recursive: true }));
 		cluster = await startStaticPodCluster({ size: 1, supervisor: 'systemd' });
 		brokenLine = Number.parseInt(await cluster.hosts.run('cp-1', breakUnit));
 		const hosts = [{ host: 'cp-1', ssh_config: cluster.hosts.configFile }];
@@ -42,8 +42,7 @@ describe('Editing the file of a node @release', function () {
 		const connections = [{ name: 'prod', endpoints: [cluster.member('cp-1').clientUrl], isProduction: true }];
 		writeFileSync(join(dir, 'config', 'quorum', 'connections.json'), JSON.stringify(connections));
 		// A shared connection needs no login, so the log of sshd would not show each call.
-		const ssh = execFileSync('sh', ['-c', 'command -v ssh'], { encoding: 'utf8' }).trim();
-		writeFileSync(join(dir, 'bin', 'ssh'), `#!/bin/sh\necho >>${dir}/calls\nexec ${ssh} "$@"\n`, { mode: 0o755 });
+		appendFileSync(cluster.hosts.configFile, `\nMatch exec "echo >>${dir}/calls"\n`);
 		window = await startWindow({
 			workspace: join(dir, 'infra'),
 			serverDataDir: join(dir, 'server'),
@@ -57,7 +56,6 @@ describe('Editing the file of a node @release', function () {
 			env: {
 				XDG_CONFIG_HOME: join(dir, 'config'),
 				XDG_STATE_HOME: join(dir, 'state'),
-				PATH: `${join(dir, 'bin')}:${process.env['PATH']}`,
 			},
 		});
 	});
@@ -144,7 +142,7 @@ describe('Editing the file of a node @release', function () {
 		assert.match(await editor('etcd').innerText(), /--initial-cluster-token=__secret_[\da-f]{8}__/);
 		await window.page.locator('.squiggly-error').first().waitFor({ state: 'attached' });
 		const actions = await openLightbulb(window, 'snapshot-count');
-		await actions.filter({ hasText: 'Fix…' }).waitFor();
+		assert.match((await actions.allInnerTexts()).join(), /snapshot-count.*Fix….*Explain/s);
 		await window.screenshot('edit-node-draft');
 		await actions.filter({ hasText: 'snapshot-count' }).first().click({ force: true });
 		await editor('--snapshot-count=123456').waitFor();

@@ -46,7 +46,7 @@ export function actionsAt(
 	const known = isGenerated(document.uri) ? [] : sorted.flatMap(each => knownValueAction(document, each) ?? []);
 	return withoutRepeated([
 		...known,
-		...ofNode.map(action => commandAction(action)),
+		...ofNode.map(action => commandAction(action, sorted[0])),
 		...repairs,
 		...explain,
 		...ignoring,
