@@ -19,6 +19,7 @@ import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserve
 import { nodeOf } from '../support/kubernetes-objects.ts';
 import { yesHost } from '../support/plans.ts';
 import { playKubelet } from '../support/played-kubelet.ts';
+import { runInProcess } from '../support/run-in-process.ts';
 import { ServerProcess } from '../support/server-process.ts';
 import { startSshHosts } from '../support/ssh-hosts.ts';
 
@@ -35,9 +36,11 @@ describe('Changes to objects, with a real API server and its controllers, and a 
 	let kubelet: ReturnType<typeof playKubelet>;
 	let target: ChangeTarget;
 	let kubectlFolder: string;
+	const { env } = process;
 
 	before(async () => {
 		server = await startKubeApiServer({ users: ['guest'], admitsAccounts: true });
+		process.env = { ...env, XDG_STATE_HOME: server.dir };
 		const file = server.kubeconfig();
 		target = { name: 'test', isProduction: false, through: { file } };
 		kubectlFolder = dirname((await ensureKubernetes('kubectl')).file);
@@ -59,6 +62,7 @@ describe('Changes to objects, with a real API server and its controllers, and a 
 		kubelet = playKubelet(server, 'shop');
 	});
 	after(async () => {
+		process.env = env;
 		await kubelet?.stop();
 		await controllers?.end('SIGKILL');
 		await server?.close();
@@ -196,6 +200,26 @@ describe('Changes to objects, with a real API server and its controllers, and a 
 			await server.request('DELETE', path);
 			await deploy('mail');
 			assert.match((await execute(step)).reported ?? '', /deleted or replaced meanwhile/);
+		});
+
+		it('is rolled back by quorum fix, and restored by the command that this prints', async () => {
+			const path = await deployAndBreak('news', { image: 'registry.example/app:missing' });
+			await propose('news');
+			const readImage = async () => (await read(path)).spec.template.spec.containers[0].image;
+			const flags = [`--kubeconfig=${server.kubeconfig({ name: 'test' })}`, '--window=0'];
+			const approval = ['--unlock', '--yes', '--cluster=test'];
+			const quorum = async (...args: string[]) => {
+				const { stdout, stderr } = await runInProcess(args, server.dir);
+				return stdout + stderr;
+			};
+			assert.match(await quorum('fix', ...flags, '--dry-run'), /Roll back Deployment shop\/news to revision 1/);
+			assert.match(await readImage(), /missing/);
+			const printed = await quorum('fix', ...flags, ...approval);
+			assert.equal(await readImage(), 'registry.example/app:1', printed);
+			assert.ok(!printed.includes(secret));
+			const [, id = ''] = /quorum plan undo (\S+)/.exec(printed) ?? assert.fail(printed);
+			const undone = await quorum('plan', 'undo', id, ...approval);
+			assert.match(await readImage(), /missing/, undone);
 		});
 
 		it('rolls back a DaemonSet', async () => {
