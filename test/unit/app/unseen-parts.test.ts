@@ -59,7 +59,7 @@ describe('The hints beside a cause', () => {
 
 	it('have the address that the node already uses in place of a placeholder', () => {
 		const [{ action }] = judgeRecorded('kubeadm-8-028/ssh').causes;
-		assert.match(action, /to https:\/\/127\.0\.0\.1:2379,https:\/\/10\.78\.0\.11:2379/);
+		assert.match(action, /to `https:\/\/127\.0\.0\.1:2379,https:\/\/10\.78\.0\.11:2379/);
 	});
 
 	it('quote an event once', () => {

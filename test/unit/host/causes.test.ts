@@ -1100,7 +1100,8 @@ describe('A component of a host over time', () => {
 			replay((state, facts) => {
 				const error = 'E "Error initially creating lease lock" err="namespaces \\"control\\" not found"';
 				setLog(state, 'kube-scheduler', { lines: logged(state, ...every(3, 60, 0, error)) });
-				if (isLost) lease(facts, 'kube-scheduler').renewTime = new Date(state.now - 5 * minute).toISOString();
+				// It was renewed after the start of the pod. An older lease would show an outage that has just ended.
+				if (isLost) lease(facts, 'kube-scheduler').renewTime = new Date(state.now - 50_000).toISOString();
 			});
 
 		it('is quoted if no instance holds the lease', async () => {

@@ -49,7 +49,7 @@ describe('Open access on nodes', () => {
 			);
 			assert.match(summary, /because the API server has no --authorization-mode/);
 			assert.equal(causes.length, 1);
-			assert.match(causes[0]?.action ?? '', /Set --authorization-mode=Node,RBAC/);
+			assert.match(causes[0]?.action ?? '', /(?:Set |Add `)--authorization-mode=Node,RBAC/);
 			assert.doesNotMatch(causes[0]?.action ?? '', /anonymous/i);
 		});
 

@@ -120,7 +120,7 @@ describe('Advice on the page', () => {
 
 	it('folds a command only if a button runs it', () => {
 		for (const part of [
-			(shown = [{ ...button, does: steps[0] }]) => stepList(steps, {}, shown),
+			(shown = [{ ...button, does: steps }]) => stepList(steps, {}, shown),
 			(shown = [{ ...button, does: 'remedy' }]) => remedyPart(finding, {}, shown),
 		]) {
 			assert.match(part().html, /<details>.*quorum member promote.*<\/details>/);

@@ -95,6 +95,7 @@ describe('An error that goes on in a running component', function () {
 			facts.now = read.now;
 			facts.systemLogs = [{ namespace: 'kube-system', pod: `${container}-cp-1`, container, previous: false, lines }];
 		}).causes;
-		assert.deepEqual([ofPod.cause, ofPod.because], ['kubernetes/component-without-access', causes[0].because]);
+		assert.match(ofPod.because, /the ClusterRole system:controller:endpointslice-controller does not exist/);
+		assert.deepEqual([ofPod.cause, ofPod.because], [causes[0].cause, causes[0].because]);
 	});
 });

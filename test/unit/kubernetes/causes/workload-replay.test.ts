@@ -101,5 +101,5 @@ describe('A recording of workloads in the kubeadm lab', () => {
 		));
 
 	it('counts the pods with an address on a node that has none left', () =>
-		assert.match(explained('ipam').causes[0]?.evidence.join('\n') ?? '', /Pods on cp2 that have an address: 0\./));
+		assert.match(explained('ipam').causes[0]?.evidence.join('\n') ?? '', /254 addresses, and pods on cp2 use 0\./));
 });
