@@ -39,13 +39,13 @@ describe('The text of a report that would not fit a screen @ci', function () {
 		assert.doesNotMatch(text, /Members are not running/);
 	});
 
-	it('offers the supported values for a misspelled one in the configuration file of etcd', async () => {
+	it('corrects a misspelled value in the configuration file of etcd', async () => {
 		const recording = JSON.parse(readDrill(keptFolder, 'etcd-1-037').evidence['ssh'].recording);
 		recording.facts.hosts[1].state.components[0].log.lines = [];
 		const { report } = await replayEvidence({ recording: JSON.stringify(recording) });
 		assert.match(
 			report.causes?.find(({ cause }) => cause === 'host/file-refused')?.action ?? '',
-			/one of these values/,
+			/Set `discovery-fallback` to `proxy`/,
 		);
 	});
 
@@ -144,7 +144,7 @@ describe('A report with a reason @ci', function () {
 
 	it('lists only the changes of the broken component if the closest one is among them', async () => {
 		assert.match(
-			await print('kubeadm-2-006', 'node'),
+			await print('kubeadm-2-006', 'node', '--details'),
 			/Recent changes: \S+apiserver\.yaml on cp-2 changed 2 min ago\./,
 		);
 	});

@@ -15,7 +15,7 @@ import { etcdFlag } from '../../schema/etcd/etcd-flags.ts';
 import { type Component, etcdKinds, etcdProcessesOf, settingOf } from '../../schema/components.ts';
 import { flagFix } from '../../schema/fixes/setting-fix.ts';
 import type { Setting } from '../../schema/settings.ts';
-import { completedUrls, valueProblem } from '../../schema/etcd/etcd-values.ts';
+import { completedUrls, findMeantWord, valueProblem } from '../../schema/etcd/etcd-values.ts';
 
 /** etcd does not start if it cannot parse a value. */
 export default configCheck({
@@ -79,7 +79,7 @@ function fixOf(process: Component, setting: Setting, type: string): Fix | undefi
 			? { yes: 'true', on: 'true', no: 'false', off: 'false' }[text.toLowerCase()]
 			: type === 'url-list'
 				? completedUrls(flag, text, schemeOf(process, flag, text))
-				: undefined;
+				: findMeantWord(flag, text);
 	return meant === undefined ? undefined : flagFix(t('Use "{0}"', meant), process, setting, flag, meant);
 }
 

@@ -2,6 +2,7 @@ import { goDuration } from '../../../base/formats/go-duration.ts';
 import { parseUrl } from '../../../base/formats/url.ts';
 import type { Version } from '../../../base/version.ts';
 import { t } from '../../../base/localize.ts';
+import { nearest } from '../../../base/nearest.ts';
 import { typeProblem } from '../flags/value-types.ts';
 import { goInteger } from '../../../base/formats/go-values.ts';
 
@@ -44,6 +45,12 @@ export function valueProblem(flag: string, type: string, text: string, version?:
 				: undefined;
 	}
 	return type === 'url-list' ? (looseUrls.has(flag) ? undefined : urlListProblem(text)) : typeProblem(type, text);
+}
+
+/** The only supported value of a flag from which a text differs by one typing error. */
+export function findMeantWord(flag: string, text: string): string | undefined {
+	const near = (words[flag] ?? []).filter(word => nearest(text, [word], 1) !== undefined);
+	return near.length === 1 ? near[0] : undefined;
 }
 
 function urlListProblem(text: string): string | undefined {

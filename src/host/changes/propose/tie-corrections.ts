@@ -90,7 +90,7 @@ function hasName(key: string, errors: readonly string[]): boolean {
 	const name = key.startsWith('--')
 		? key
 		: key
-				.replace(/\[[^\]]*\]/g, '')
+				.replace(/\[[^[\]]*\]/g, '')
 				.split('.')
 				.slice(-3)
 				.join('.');

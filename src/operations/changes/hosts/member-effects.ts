@@ -32,7 +32,7 @@ function listPodSettings({ manifestFolder, nodeName, runtime, components, files 
 		Object.entries(flags)
 			.filter(([flag]) => podFlag.test(flag))
 			.toSorted(),
-		configs.flatMap(({ text }) => text.match(/\w*cgroup\w*"?\s*[:=]\s*\S+/gi) ?? []),
+		configs.flatMap(({ text }) => text.match(/cgroup\w{0,30}"?\s{0,30}[:=]\s{0,30}\S+/gi) ?? []),
 	];
 }
 
