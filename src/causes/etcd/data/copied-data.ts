@@ -1,6 +1,7 @@
 import { currentMembers, isLeftover, labelOfMember, ofCluster } from '../../../etcd/analysis/cluster.ts';
 import { etcdFlagAnchor } from '../../../etcd/analysis/anchors.ts';
 import { findingsAbout } from '../../../etcd/analysis/names.ts';
+import { isLoopback, isUnspecified } from '../../../base/hosts.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../../etcd/analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
@@ -67,8 +68,13 @@ function isCopied(other: Member, lost: Member, alive: readonly Answered<Status>[
 	const has = (member: Member, url: string) => member.clientUrls.some(each => sameUrl(each, url));
 	return (
 		(own.length > 0 && other.name === lost.name && other.clientUrls.some(url => has(lost, url))) ||
-		own.some(({ endpoint }) => has(lost, endpoint) && !has(other, endpoint))
+		own.some(({ endpoint }) => has(lost, endpoint) && !has(other, endpoint) && canLeadTo(lost, endpoint))
 	);
+}
+
+/** A local address leads to the member on the machine that asks, whichever member advertises it. */
+function canLeadTo({ peerUrls }: Member, endpoint: string): boolean {
+	return !(isLoopback(endpoint) || isUnspecified(endpoint)) || peerUrls.some(url => isLoopback(url));
 }
 
 /**
