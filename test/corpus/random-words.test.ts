@@ -20,7 +20,9 @@ describe('A secret without a name', () => {
 			else if (!bytes.includes(0)) addLines(bytes.toString());
 		}
 		for (const recording of recordings) {
-			for (const text of new Set(recording.match(/"(?:[^"\\]|\\.)*"/g))) addLines(JSON.parse(text));
+			// The certificate of a CA is public.
+			const texts = recording.replace(/"der":"[^"]*"/g, '');
+			for (const text of new Set(texts.match(/"(?:[^"\\]|\\.)*"/g))) addLines(JSON.parse(text));
 		}
 		assert.ok(lines.size > 50_000);
 		const changed = [...lines].filter(

@@ -1,7 +1,7 @@
 import type { SshLogin } from '../../app/nodes/open-node.ts';
+import type { PlanRunner } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
 import { readKnownHosts } from '../nodes/ask-hosts.ts';
-import type { Walk } from './walk-plan.ts';
 
 /** The hosts that the user has named for a cluster, for a plan that has no hosts of its own. */
 export async function readLogins(app: App, key: string): Promise<readonly SshLogin[]> {
@@ -11,7 +11,10 @@ export async function readLogins(app: App, key: string): Promise<readonly SshLog
 	return logins;
 }
 
-export function withHostSecrets(access: Omit<Walk, 'plan'>, logins: readonly SshLogin[]): Omit<Walk, 'plan'> {
+export function withHostSecrets<Access extends { readonly runner: PlanRunner }>(
+	access: Access,
+	logins: readonly SshLogin[],
+): Access {
 	const hostSecrets = Object.fromEntries(logins.map(({ ssh, secrets = {} }) => [ssh.name, secrets]));
 	return { ...access, runner: { hostSecrets, ...access.runner } };
 }
