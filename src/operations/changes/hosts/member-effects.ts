@@ -65,7 +65,7 @@ export function mayInterruptMember({ machine: { state }, others }: HostChanges, 
 	);
 }
 
-function listRestarted(services: readonly NodeService[]): string[] {
+export function listRestarted(services: readonly NodeService[]): string[] {
 	return services.filter(({ action }) => action !== 'none').map(({ component }) => component);
 }
 

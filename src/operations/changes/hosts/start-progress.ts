@@ -15,6 +15,8 @@ export interface StartView {
 	readonly state: HostState;
 	/** The reading before `state`. */
 	readonly earlier: HostState | undefined;
+	/** The components that the change starts or restarts. */
+	readonly restarted: readonly string[];
 	/** Only for the component that contains the member of etcd. `hasLeader` is missing if it does not respond. */
 	readonly member?: { readonly hadLeader: boolean; readonly hasLeader: boolean | undefined } | undefined;
 }
@@ -34,7 +36,7 @@ const roundingMs = 2000;
 export function judgeStart(service: NodeService, view: StartView): Progress {
 	const { state, since } = view;
 	const one = componentIn(state, service.component);
-	if (one && service.action !== 'none' && hasExited(one, view)) {
+	if (one && service.action !== 'none' && hasExited(one, view) && !mayBeTooEarly(one, view)) {
 		return 'exited';
 	}
 	const process = one && (service.action === 'restart' ? newProcessOf(one, since) : one.process);
@@ -48,6 +50,11 @@ export function judgeStart(service: NodeService, view: StartView): Progress {
 	}
 	const isBlocked = one && needsOf(one, state).some(need => ['down', 'failing'].includes(conditionOf(need, state)));
 	return waitedMs > (isBlocked ? 2 * steadyMs : retryMs) ? 'unsure' : 'starting';
+}
+
+/** A program exits if it starts before one that it needs, as the controller manager does before the API server. It is started again. */
+function mayBeTooEarly(one: HostComponent, { state, restarted }: StartView): boolean {
+	return needsOf(one, state).some(({ component }) => restarted.includes(component));
 }
 
 function newProcessOf({ process }: HostComponent, since: number): HostProcess | undefined {

@@ -5,6 +5,7 @@ import { componentIn } from '../../../../host/analysis/machine.ts';
 import { readHostState } from '../../../../host/node/read-state.ts';
 import type { HostShell } from '../../../../host/node/shell.ts';
 import type { HostState } from '../../../../model/host.ts';
+import { listRestarted } from '../../../changes/hosts/member-effects.ts';
 import { memberProbeOf } from '../../../changes/hosts/member-probe.ts';
 import type { NodeService, NodeWork } from '../../../changes/hosts/node-action.ts';
 import { works } from '../../../changes/hosts/services.ts';
@@ -36,6 +37,7 @@ const replaceMs = 20_000;
  */
 export async function awaitStart(services: readonly NodeService[], start: Start): Promise<string | undefined> {
 	const { work, signal, since } = start;
+	const restarted = listRestarted(work.services);
 	const failures: string[] = [];
 	let [open, areWorking] = [services, true];
 	let state: HostState | undefined;
@@ -45,7 +47,8 @@ export async function awaitStart(services: readonly NodeService[], start: Start)
 		state = await readAgain(start);
 		const starting: NodeService[] = [];
 		for (const service of open) {
-			const progress = judgeStart(service, { since, state, earlier, member: await askMember(service, state, start) });
+			const member = await askMember(service, state, start);
+			const progress = judgeStart(service, { since, state, earlier, restarted, member });
 			if (progress === 'starting') {
 				starting.push(service);
 			} else if (progress === 'exited' || progress === 'late') {
