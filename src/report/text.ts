@@ -58,8 +58,12 @@ export function toText(report: Report, options: TextOptions = {}): string {
 			summaryOf(report),
 		].filter(line => line !== undefined),
 	]);
-	const canShorten = !options.details && !report.crashed && explained.causes.length > 0;
-	return canShorten && !fitsScreen(whole) ? toFaultText(report, explained, options) : whole;
+	return needsShortening(whole, report, explained, options) ? toFaultText(report, explained, options) : whole;
+}
+
+/** A cause that can wait also comes before the rest, if the screen has no room for both. */
+function needsShortening(whole: string, { crashed }: Report, { causes }: Explained, options: TextOptions): boolean {
+	return !options.details && !crashed && causes.length > 0 && !fitsScreen(whole, options.isBrief ? 2 : 0);
 }
 
 /** Checks cannot run without the part that is broken, so their counts then say nothing new. */
@@ -157,13 +161,14 @@ function toSavedText(report: Report, explained: Explained, options: TextOptions)
 		return toFaultText(report, explained, options, []);
 	}
 	const { details } = options;
-	return textOf([
+	const whole = textOf([
 		[headlineOf(explained) ?? ''],
 		...judgement(report, details ? explained : { ...explained, unknown: 0 }, options),
 		...savedLines(report),
 		details && report.members.length > 0 ? [t('Members:'), ...memberTable(report.members)] : [],
 		[details ? undefined : improvementsLine(explained, width), summaryOf(report)].filter(line => line !== undefined),
 	]);
+	return needsShortening(whole, report, explained, options) ? toFaultText(report, explained, options, []) : whole;
 }
 
 /** The causes of a report that is not complete yet. Its last note says so. */
@@ -203,13 +208,14 @@ export function toFindingsText(report: Report, { details = false, isBrief = fals
 		countsUnknown: !details && (report.isUnexplained === true || explained.unknown > maxUnknown),
 	};
 	const headline = summarize(report, explained) ?? (isBrief ? summarizeFindings(report) : undefined);
-	return textOf([
+	const whole = textOf([
 		headline === undefined ? [] : [headline],
 		...judgement(report, explained, options),
 		[options.details ? undefined : improvementsLine(explained, width), summaryOf(report)].filter(
 			line => line !== undefined,
 		),
 	]);
+	return needsShortening(whole, report, explained, options) ? toFaultText(report, explained, { isBrief }, []) : whole;
 }
 
 function judgement(report: Report, explained: Explained, options: TextOptions): (readonly string[])[] {
