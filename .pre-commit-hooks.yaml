@@ -1,6 +1,6 @@
 - id: quorum-lint
   name: quorum lint
-  description: Check kubeadm, etcd, Cluster API and other control plane files (needs Node.js 20.19 or later)
+  description: Check kubeadm, etcd, Cluster API and other control plane files (needs Node.js 26 or later)
   entry: scripts/quorum.sh lint
   language: script
   files: \.(ya?ml|json|service|conf|env|toml)$

@@ -33,7 +33,7 @@ const layers = [
 	{ name: 'app', packages: [], node: ['app'] },
 	{ name: 'operations', packages: ['@kubernetes/client-node'], node: ['operations/run'] },
 	{ name: 'mcp', packages: ['@modelcontextprotocol/server(/stdio)?'], node: ['mcp'] },
-	{ name: 'cli', packages: ['commander', 'core-js/(es|stable)/.+'], node: ['cli'] },
+	{ name: 'cli', packages: ['commander'], node: ['cli'] },
 	{ name: 'vscode', packages: ['vscode'], node: ['vscode'], not: ['cli'] },
 	{ name: 'webview', packages: ['uplot'], node: [], not: ['vscode', 'cli'] },
 ];

@@ -4,6 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import protobuf from 'protobufjs';
 import { nodeBuiltins } from './node-builtins.ts';
+import { oldestEditorNode } from './setup/node-versions.mjs';
 
 /**
  * The bundles. The extension has lazy chunks for a fast start. The command line is started by a small script that uses
@@ -16,7 +17,6 @@ export const entries = {
 	'cli-mcp': 'src/mcp/server.ts',
 	'library-client-node': 'src/operations/run/kubernetes/client-node.ts',
 	'library-etcd3': 'src/etcd/client/etcd3.ts',
-	'library-polyfills': 'src/cli/polyfills.ts',
 	'library-ws': 'src/kubernetes/client/ws.ts',
 	'library-x509': 'src/net/x509.ts',
 	extension: 'src/extension.ts',
@@ -31,7 +31,6 @@ const apartFiles = [
 	{ source: /\/mcp\/server\.ts$/, file: 'cli-mcp', exports: 'serve' },
 	{ source: /\/client-node\.ts$/, file: 'library-client-node', exports: 'applyObject, changeObject' },
 	{ source: /\/etcd3\.ts$/, file: 'library-etcd3', exports: 'openEtcd3' },
-	{ source: /\/polyfills\.ts$/, file: 'library-polyfills', exports: '' },
 	{ source: /\/ws\.ts$/, file: 'library-ws', exports: 'Receiver, Sender' },
 	{ source: /\/x509\.ts$/, file: 'library-x509', exports: 'x509' },
 ];
@@ -97,7 +96,7 @@ export const libraries: Plugin = {
 			return { path: resolve('node_modules/yaml', exports[path.replace('yaml', '.')].default) };
 		});
 		// Lets esbuild omit the modules of client-node of which nothing is used, as "sideEffects" in its package.json would.
-		// Among them is its own transport with undici, which does not load on Node.js 20.
+		// Among them is its own transport with undici, which Quorum does not use.
 		build.onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
 			/@kubernetes[/\\]client-node[/\\]dist/.test(resolveDir)
 				? { path: resolve(resolveDir, path), sideEffects: false }
@@ -157,7 +156,7 @@ function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 		// Runs in a webview without Node.js modules.
 		...(isWebview
 			? { platform: 'browser', format: 'iife', target: 'es2024' }
-			: { platform: 'node', format: 'esm', target: 'node20.19' }),
+			: { platform: 'node', format: 'esm', target: `node${oldestEditorNode}` }),
 		splitting: isSplit,
 		minify: true,
 		legalComments: 'none',

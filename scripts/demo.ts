@@ -1,4 +1,4 @@
-/** The demo, which runs on Node 24; scripts/start.mjs prepares it. */
+/** The demo, which scripts/start.mjs prepares. */
 import { join } from 'node:path';
 import { makeTempDir } from '../test/support/temp-dir.ts';
 import { demo, startDemoCluster } from './demo/cluster.ts';
@@ -6,7 +6,7 @@ import { openDesktop, openServer, prepareWindow } from './demo/window.ts';
 import { writeDemoFiles } from './demo/workspace.ts';
 import { desktopCode } from './setup/desktop.mjs';
 import { runVisibly, step } from './setup/exec.mjs';
-import { node24, root } from './setup/paths.mjs';
+import { root } from './setup/paths.mjs';
 
 let cluster: Awaited<ReturnType<typeof startDemoCluster>> | undefined;
 await step(`Demo cluster of etcd ${demo.version}`, async () => {
@@ -21,7 +21,9 @@ console.log(`  Files that describe it: ${workspace}\n`);
 
 async function diagnoseOnce(endpoints: readonly string[]): Promise<void> {
 	const flags = ['--endpoints', endpoints.join(','), '--manifests', workspace, '--window', '2s'];
-	const code = await runVisibly(node24, [join(root, 'dist', 'cli.js'), 'diagnose', ...flags], { cwd: workspace });
+	const code = await runVisibly(process.execPath, [join(root, 'dist', 'cli.js'), 'diagnose', ...flags], {
+		cwd: workspace,
+	});
 	// 1 means that the report has findings, which is expected here; other codes are errors.
 	process.exitCode = code === 1 ? 0 : code;
 }

@@ -1,9 +1,9 @@
-/** Installs what the drills need, builds, and runs them. Requires only Node 20 or later. `test/README.md` describes them. */
+/** Installs what the drills need, builds, and runs them. `test/README.md` describes them. */
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setUp } from './setup/index.mjs';
-import { runWithNode24 } from './setup/node-modules.mjs';
+import { runNode } from './setup/node-modules.mjs';
 
 const usage = `npm run drill -- --lab etcd|kubeadm --seed N --count N [--exam] [--cure] [--lanes N]
 npm run drill -- --lab etcd|kubeadm --replay [--seed N] [--exam]
@@ -59,11 +59,11 @@ try {
 	console.error(`\n${error.message}\nNo drill ran.`);
 	process.exit(1);
 }
-const built = isLive ? await runWithNode24('node', [join('scripts', 'build-once.ts')]) : 0;
+const built = isLive ? await runNode([join('scripts', 'build-once.ts')]) : 0;
 const main = [
 	'--require',
 	'./test/support/compile-cache.ts',
 	join('test', 'drills', 'main.ts'),
 	JSON.stringify(options),
 ];
-process.exitCode = built || (await runWithNode24('node', main));
+process.exitCode = built || (await runNode(main));

@@ -1,5 +1,5 @@
 /** Turns the suites of `suites.mjs` into the processes that run them. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { root } from './setup/paths.mjs';
 import { sharedFiles, tagged } from './suites.mjs';
@@ -14,14 +14,11 @@ function mocha(files, style) {
 	];
 }
 
-/** A folder stands for the test files in it, and with `/**` also for those below it. Node.js 20 has no glob. */
+/** A folder stands for the test files in it, and with `/**` also for those below it. */
 function listFiles(path) {
 	if (path.endsWith('.test.ts')) return [path];
-	const folder = path.replace('/**', '');
-	const names = readdirSync(join(root, folder), { recursive: folder !== path });
-	return names
-		.filter(name => name.endsWith('.test.ts'))
-		.map(name => `${folder}/${name.replaceAll('\\', '/')}`)
+	return globSync(`${path}/*.test.ts`, { cwd: root })
+		.map(file => file.replaceAll('\\', '/'))
 		.sort();
 }
 

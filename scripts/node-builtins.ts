@@ -3,18 +3,13 @@ import type { Plugin } from 'esbuild';
 
 /**
  * Loads Node.js modules with `process.getBuiltinModule` on first use instead of `import`. An import evaluates all exports of
- * a module, including lazy ones: `import 'node:http'` loads undici, which takes about 25 ms. A module has the exports of the
- * Node.js that builds, so an export that Node.js 20 lacks must be taken from `process.getBuiltinModule` directly.
+ * a module, including lazy ones: `import 'node:http'` loads undici, which takes about 25 ms.
  */
 export const nodeBuiltins: Plugin = {
 	name: 'node-builtins',
 	setup(build) {
 		const names = new Set(builtinModules.map(name => name.replace(/^node:/, '')));
-		build.onResolve({ filter: /^(node:)?[a-z0-9_]+(\/[a-z0-9_]+)?$/ }, ({ path, kind }) => {
-			if (path === 'node:module' && kind === 'dynamic-import') {
-				// Provides the replacement of `process.getBuiltinModule` where that is missing.
-				return { path, external: true };
-			}
+		build.onResolve({ filter: /^(node:)?[a-z0-9_]+(\/[a-z0-9_]+)?$/ }, ({ path }) => {
 			const name = path.replace(/^node:/, '');
 			return names.has(name) ? { path: name, namespace: 'node-builtin', sideEffects: false } : undefined;
 		});

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from './setup/paths.mjs';
 
 /**
- * Makes the production build in any checkout, on every supported Node.js: for `npm pack`, an install from Git, and `quorum.sh`.
+ * Makes the production build in any checkout: for `npm pack`, an install from Git, and `quorum.sh`.
  * npm also runs this after it installed the packages of the checkout itself, which needs no build.
  */
 const { env } = process;
@@ -17,7 +17,7 @@ if (isGlobal && env._PACOTE_NO_PREPARE_ !== undefined) {
 } else if (!isOwnInstall) {
 	process.chdir(root);
 	installPackages();
-	await build();
+	execFileSync(process.execPath, [join('scripts', 'build.ts'), '--production'], { stdio: 'inherit' });
 }
 
 /**
@@ -40,13 +40,4 @@ function installPackages() {
 		const here = '--prefix . --global=false --location=project --dry-run=false --include=dev --include=optional';
 		execSync(`npm ci ${here} --ignore-scripts --engine-strict=false --loglevel=error`, { stdio: ['ignore', 2, 2] });
 	}
-}
-
-/** Node.js 20 cannot run TypeScript, so the build script is compiled first. */
-async function build() {
-	const esbuild = await import('esbuild');
-	const outfile = join(root, 'out', 'build.mjs');
-	const options = { bundle: true, packages: 'external', platform: 'node', format: 'esm', target: 'node20' };
-	await esbuild.build({ ...options, entryPoints: ['scripts/build.ts'], outfile });
-	execFileSync(process.execPath, [outfile, '--production'], { stdio: 'inherit' });
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the command line from a checkout, for the GitHub Action and the pre-commit hook. Needs Node.js 20.19 or later.
+# Runs the command line from a checkout, for the GitHub Action and the pre-commit hook. Needs Node.js 26 or later.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 # The production build writes this file last.

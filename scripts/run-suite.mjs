@@ -1,7 +1,7 @@
 /** Runs the jobs of `jobs.mjs`, several at a time, and gives those of `test/retries.json` a second attempt. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runWithNode24 } from './setup/node-modules.mjs';
+import { runNode } from './setup/node-modules.mjs';
 import { describeTimes } from './test-times.mjs';
 
 /** Adds up the `Counts` of `test/support/counts.ts`. */
@@ -29,7 +29,7 @@ async function runJob(job, { dir, print }) {
 	if (output === undefined) print(`\n=== ${job.name}`);
 	const env = { QUORUM_TEST_COUNTS: countsFile, QUORUM_TEST_ETCD: job.suite.needs?.etcd?.join(',') ?? '' };
 	const grep = job.grep === undefined ? [] : ['--grep', job.grep];
-	const code = await runWithNode24('node', [...job.args, ...grep], { env, output });
+	const code = await runNode([...job.args, ...grep], { env, output });
 	const lines = readFileSync(countsFile, 'utf8').split('\n').filter(Boolean);
 	const counts = lines.map(line => JSON.parse(line));
 	const fileSeconds = Object.assign({}, ...counts.map(each => each.fileSeconds));

@@ -1,5 +1,5 @@
 /**
- * Installs what the suites of one size need, then runs them. Requires only Node 20 or later. `npm test -- servers e2e` runs
+ * Installs what the suites of one size need, then runs them. `npm test -- servers e2e` runs
  * only the given suites, of any size. `--record-times` renews their entries in `test/times.json`.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -1,1 +1,1 @@
-export function ensureCodeServer(): Promise<{ serverMain: string; version: string; fresh: boolean }>;
+export function ensureCodeServer(): Promise<{ node: string; serverMain: string; version: string; fresh: boolean }>;

@@ -1,8 +1,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { aptInstall } from './debian.mjs';
 import { run } from './exec.mjs';
-import { cacheDir, node24Env, which } from './paths.mjs';
+import { ensureNode, node24Version } from './node-versions.mjs';
+import { cacheDir, which } from './paths.mjs';
 import { publish } from './publish.mjs';
 
 /** This version contains the VS Code server of the same minor and patch version. */
@@ -33,10 +34,11 @@ async function ensureBuildTools() {
 	if (missing.length > 0) await aptInstall(missing, "The VS Code server's native modules are compiled here.");
 }
 
-/** Path of the VS Code server's server-main.js, installed in the cache on first use. */
+/** Path of the VS Code server's server-main.js and of its Node.js, installed in the cache on first use. */
 export async function ensureCodeServer() {
+	const node = await ensureNode(node24Version);
 	const own = process.env.QUORUM_CODE_SERVER;
-	if (own) return { serverMain: serverMain(own), version: own, fresh: false };
+	if (own) return { node, serverMain: serverMain(own), version: own, fresh: false };
 	const dir = join(cacheDir(), 'code-server', version);
 	const fresh = await publish(dir, async draft => {
 		await ensureBuildTools();
@@ -44,7 +46,8 @@ export async function ensureCodeServer() {
 		const manifest = { private: true, dependencies: { 'code-server': version }, allowScripts: { 'code-server': true } };
 		writeFileSync(join(draft, 'package.json'), JSON.stringify(manifest));
 		const prefix = headersPrefix();
-		const env = node24Env(prefix === undefined ? {} : { npm_config_nodedir: prefix });
+		const env = { ...process.env, PATH: `${dirname(node)}${delimiter}${process.env.PATH ?? ''}` };
+		if (prefix !== undefined) env.npm_config_nodedir = prefix;
 		// Otherwise the install script would use the Node.js version of the calling npm.
 		delete env.npm_config_user_agent;
 		await run('npm', ['install', '--no-audit', '--no-fund', '--no-package-lock'], { cwd: draft, env });
@@ -52,5 +55,5 @@ export async function ensureCodeServer() {
 			throw new Error('code-server was installed without its VS Code: its install script did not run.');
 		}
 	});
-	return { serverMain: serverMain(dir), version, fresh };
+	return { node, serverMain: serverMain(dir), version, fresh };
 }

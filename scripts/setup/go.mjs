@@ -5,8 +5,8 @@ import { run } from './exec.mjs';
 import { cacheDir, which } from './paths.mjs';
 import { publish } from './publish.mjs';
 
-/** Required by etcd's modules; Go 1.21 and later can also download a newer toolchain. */
-const wanted = [1, 26];
+/** Go 1.21 and later can also download a newer toolchain. */
+const wanted = [1, 27];
 
 async function goVersion(go) {
 	const [, major, minor] = /go(\d+)\.(\d+)/.exec(await run(go, ['env', 'GOVERSION'])) ?? [];

@@ -112,14 +112,12 @@ export async function setUp({
 	// Before the long builds, because no installation can provide them.
 	if (cluster || drillNodes) await assertClusterCanRun();
 	if (namespaces) await step('namespaces', ensureNamespaces);
-	const packages = step('packages', ensureNodeModules);
 	const results = await Promise.allSettled([
-		packages,
+		step('packages', ensureNodeModules),
 		servers(etcd, { kubernetes, builtKubernetes, diskTools, cluster, clusterApi, kine }),
 		...(vscode
 			? [
 					step('VS Code server', async () => {
-						await packages;
 						const { version, fresh } = await ensureCodeServer();
 						return `${version} (${fresh ? 'made' : 'cache'})`;
 					}),

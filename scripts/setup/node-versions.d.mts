@@ -1,3 +1,4 @@
-export const oldestNodeVersions: readonly string[];
+export const oldestEditorNode: string;
+export const node24Version: string;
 export function ensureNode(version: string): Promise<string>;
 export function ensureWindowsNode(version: string): Promise<string>;

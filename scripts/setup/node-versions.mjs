@@ -4,8 +4,11 @@ import { run } from './exec.mjs';
 import { cacheDir, exeSuffix } from './paths.mjs';
 import { publish } from './publish.mjs';
 
-/** The first supported release of each line before 24. A later release of a line only adds features. */
-export const oldestNodeVersions = ['20.19.0', '22.0.0'];
+/** That of the oldest supported VS Code. The extension runs on it, and so does the command line in its terminals. */
+export const oldestEditorNode = '22.19.0';
+
+/** The VS Code server accepts only this line. The executables contain it, because later ones need libatomic, which a host can lack. */
+export const node24Version = '24.21.0';
 
 /** The executable of a Node.js release, from the package that npm's package `node` installs on this system. */
 export function ensureNode(version) {

@@ -5,12 +5,6 @@ import { fileURLToPath } from 'node:url';
 
 export const root = resolve(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-/** Commands of the development dependencies, including the Node of the package `node`. */
-export const node24Bin = join(root, 'node_modules', '.bin');
-
-/** Everything except these setup scripts runs on this Node. */
-export const node24 = join(root, 'node_modules', 'node', 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
-
 /** Cache for slow downloads and builds, by version. It is outside the project, so that it survives a fresh clone. */
 export function cacheDir() {
 	if (process.env.QUORUM_CACHE) return resolve(process.env.QUORUM_CACHE);
@@ -42,6 +36,11 @@ export function which(command, path = process.env.PATH ?? '') {
 		.find(isExecutable);
 }
 
-export function node24Env(extra = {}) {
-	return { ...process.env, PATH: `${node24Bin}${delimiter}${process.env.PATH ?? ''}`, ...extra };
+/** The environment, with the commands of the development dependencies on the PATH. */
+export function toolsEnv(extra = {}) {
+	return {
+		...process.env,
+		PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH ?? ''}`,
+		...extra,
+	};
 }

@@ -1,12 +1,12 @@
 import { mkdirSync, statSync } from 'node:fs';
+import { enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 import { cacheFolder } from '../base/node/state-folder.ts';
 
-/** Lets Node.js store the compiled code of the modules that are loaded from now on. Node.js 20 has no such cache. */
+/** Lets Node.js store the compiled code of the modules that are loaded from now on. */
 export function useCompileCache(): void {
 	const folder = join(cacheFolder(), 'code');
-	const { enableCompileCache }: Partial<typeof import('node:module')> = process.getBuiltinModule('node:module');
-	if (enableCompileCache && makePrivate(folder)) {
+	if (makePrivate(folder)) {
 		enableCompileCache(folder);
 	}
 }

@@ -160,16 +160,6 @@ function refusal({ untrusted, nameMismatch, chain: [leaf] }: Handshake, access: 
 				: t('The CA certificate of the server has expired. Server certificate: {0}.', shown),
 		);
 	}
-	// With `allowPartialTrustChain`, an issuer that is trusted needs no issuer of its own.
-	if (untrusted === 'UNABLE_TO_GET_ISSUER_CERT' && /^22\.[0-8]\./.test(process.versions.node)) {
-		return new ProbeError(
-			'tls',
-			t(
-				'The trusted CA is an intermediate CA, which Node.js {0} accepts only with its root. Add the root CA to the CA file, or use Node.js 22.9 or later.',
-				process.versions.node,
-			),
-		);
-	}
 	return new ProbeError(
 		'tls',
 		untrusted

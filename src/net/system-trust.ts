@@ -36,9 +36,7 @@ function inFiles({ SSL_CERT_FILE: file, SSL_CERT_DIR: list }: NodeJS.ProcessEnv)
 
 /** Windows downloads most roots on first use, so those of Node.js stay. Its store also caches intermediates that nobody trusted. */
 function inStore(): readonly string[] {
-	// Node.js has this function since 22.15.
-	const stored = typeof tls.getCACertificates === 'function' ? tls.getCACertificates('system') : [];
-	return [...tls.rootCertificates, ...stored.filter(isRoot)];
+	return [...tls.rootCertificates, ...tls.getCACertificates('system').filter(isRoot)];
 }
 
 function isRoot(pem: string): boolean {

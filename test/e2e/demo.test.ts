@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endChild, start } from '../../scripts/setup/exec.mjs';
-import { cacheDir, node24, root } from '../../scripts/setup/paths.mjs';
+import { cacheDir, root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
@@ -33,7 +33,7 @@ describe('The demo of `npm start` @release', function () {
 			QUORUM_CACHE: cacheDir(),
 			QUORUM_ETCD_BINARIES: process.env['QUORUM_ETCD_BINARIES'],
 		};
-		demo = start(node24, [join(root, 'scripts', 'demo.ts')], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+		demo = start(process.execPath, [join(root, 'scripts', 'demo.ts')], { env, stdio: ['ignore', 'pipe', 'pipe'] });
 		const url = await new Promise<string>((resolve, reject) => {
 			demo.once('close', () => reject(new Error(`The demo ended:\n${printed}`)));
 			demo.stderr?.on('data', data => (printed += data));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, cpSync, globSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { run } from '../../scripts/setup/exec.mjs';
-import { node24, node24Env, root } from '../../scripts/setup/paths.mjs';
+import { root, toolsEnv } from '../../scripts/setup/paths.mjs';
 import { startCluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 
@@ -16,7 +16,7 @@ describe('The command line without VS Code @release', function () {
 	before(() =>
 		run('npm', ['run', 'executables', '--', isLinuxX64 ? 'linux-x64' : 'npm'], {
 			cwd: root,
-			env: node24Env({ XZ_OPT: '-1' }),
+			env: toolsEnv({ XZ_OPT: '-1' }),
 		}),
 	);
 	after(() => removeTempDir(folder));
@@ -26,7 +26,7 @@ describe('The command line without VS Code @release', function () {
 		await run('tar', ['-xzf', file, '-C', folder]);
 		const quorum = join(folder, 'package', 'dist', 'cli.js');
 		const args = ['diagnose', '--replay', recording, '--fail-on', 'never'];
-		assert.match(await run(quorum, args, { env: node24Env() }), /because m0 is not running/);
+		assert.match(await run(quorum, args, { env: toolsEnv() }), /because m0 is not running/);
 	});
 
 	it('is one file that also explains checks', async () => {
@@ -39,7 +39,7 @@ describe('The command line without VS Code @release', function () {
 			{ id: 2, method: 'tools/call', params: { name: 'explain_check', arguments: { check: 'etcd/alarm-nospace' } } },
 		];
 		const input = calls.map(call => `${JSON.stringify({ jsonrpc: '2.0', ...call })}\n`).join('');
-		assert.match(await run(node24, [program, 'mcp'], { input }), /rejects writes/);
+		assert.match(await run(process.execPath, [program, 'mcp'], { input }), /rejects writes/);
 	});
 
 	it('is an executable that diagnoses a cluster and reads keys with nothing but glibc and libstdc++ on a read-only disk', async function () {

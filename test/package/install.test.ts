@@ -7,13 +7,14 @@ import { zstdCompressSync } from 'node:zlib';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { run } from '../../scripts/setup/exec.mjs';
-import { ensureNode, oldestNodeVersions } from '../../scripts/setup/node-versions.mjs';
-import { node24, root } from '../../scripts/setup/paths.mjs';
+import { ensureNode, oldestEditorNode } from '../../scripts/setup/node-versions.mjs';
+import { root } from '../../scripts/setup/paths.mjs';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { removeTempDir } from '../support/temp-dir.ts';
 
-const [oldest = ''] = oldestNodeVersions;
-const versions = [...oldestNodeVersions, '24'];
+const current = process.versions.node;
+/** The extension has the same build of the command line, and runs it on the Node.js of the editor. */
+const versions = [oldestEditorNode, current];
 const isRoot = process.getuid?.() === 0;
 /** Has no account, like the users of many containers. */
 const userId = 1_000_650_000;
@@ -56,7 +57,7 @@ describe('Installed with npm, without root', function () {
 		home = mkdtempSync(join(tmpdir(), 'quorum-install-'));
 		registry = (await run('npm', ['config', 'get', 'registry'])).trim();
 		for (const version of versions) {
-			cpSync(version === '24' ? node24 : await ensureNode(version), at('node', version, 'node'));
+			cpSync(version === current ? process.execPath : await ensureNode(version), at('node', version, 'node'));
 		}
 		// The working tree, so that changes are tested before they are committed.
 		const files = await run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root });
@@ -71,7 +72,7 @@ describe('Installed with npm, without root', function () {
 			await run('chown', ['-R', `${userId}:${userId}`, home]);
 		}
 		const commit = 'git init -q && git add -Af && git -c user.name=test -c user.email=test@example.com commit -qm test';
-		await runOn(oldest, ['sh', '-c', commit], { cwd: at('checkout') });
+		await runOn(current, ['sh', '-c', commit], { cwd: at('checkout') });
 	});
 
 	function writeInputs({ url, pki }: KubeApiServer): void {
@@ -108,13 +109,8 @@ describe('Installed with npm, without root', function () {
 		}
 	}
 
-	async function install(
-		version: string,
-		what: string,
-		prefix: string,
-		flags: readonly string[] = [],
-	): Promise<string> {
-		await runOn(version, ['npm', 'install', ...flags, '--prefix', at(prefix), what]);
+	async function install(what: string, prefix: string, flags: readonly string[] = []): Promise<string> {
+		await runOn(current, ['npm', 'install', ...flags, '--prefix', at(prefix), what]);
 		return flags.includes('--global') ? at(prefix, 'bin', 'quorum') : at(prefix, 'node_modules', '.bin', 'quorum');
 	}
 
@@ -123,16 +119,16 @@ describe('Installed with npm, without root', function () {
 		let quorum: string;
 
 		before(async () => {
-			const name = await runOn(oldest, ['npm', 'pack', '--silent'], { cwd: at('checkout') });
+			const name = await runOn(current, ['npm', 'pack', '--silent'], { cwd: at('checkout') });
 			file = at('checkout', name.trim());
-			quorum = await install(oldest, file, 'file-global', ['--global']);
+			quorum = await install(file, 'file-global', ['--global']);
 		});
 
 		it('has at most 8 MB', () => assert.ok(statSync(file).size <= 8_000_000));
 
 		it('diagnoses and lints as a global package', () => assertWorks(quorum));
 
-		it('diagnoses and lints as a local package', async () => assertWorks(await install('24', file, 'file-local')));
+		it('diagnoses and lints as a local package', async () => assertWorks(await install(file, 'file-local')));
 
 		for (const version of versions) {
 			it(`uses its libraries, workers and texts on Node.js ${version}`, async () => {
@@ -161,51 +157,44 @@ describe('Installed with npm, without root', function () {
 				const call = { name: 'explain_check', arguments: { check: 'etcd/alarm-nospace' } };
 				assert.match(JSON.stringify(await client.callTool(call).finally(() => client.close())), /rejects writes/);
 			});
-
-			it(`keeps a time limit through a garbage collection on Node.js ${version}`, async () => {
-				const script = `await import(process.argv[1]);
-					const signal = AbortSignal.any([AbortSignal.timeout(100)]);
-					setImmediate(gc);
-					setTimeout(() => console.log('aborted:', signal.aborted), 200);`;
-				const node = ['node', '--expose-gc', '--input-type=module', '-e', script];
-				assert.match(await runOn(version, [...node, quorum, '--version']), /aborted: true/);
-			});
 		}
 
-		it('reads zstd, or names the Node.js that does', async () => {
+		it('reads zstd', async () => {
 			const command = [quorum, 'inspect', 'etcd.log.zst', '--fail-on', 'never'];
-			assert.match(await runOn('24', command), /already in use/);
-			for (const version of oldestNodeVersions) {
-				await assert.rejects(runOn(version, command), /zstd needs Node\.js 22\.15/);
+			for (const version of versions) {
+				assert.match(await runOn(version, command), /already in use/);
 			}
 		});
 
 		it('prints no file if the debug variables of yaml are set', async () => {
 			const env = { LOG_TOKENS: '1', LOG_STREAM: '1' };
 			const lint = [quorum, 'lint', 'bad.yaml', '--fail-on', 'never'];
-			assert.equal(await runOn('24', lint, { env }), await runOn('24', lint));
-			assert.doesNotMatch(await runOn('24', [quorum, 'events', '--kubeconfig', 'kubeconfig'], { env }), /admin-token/);
+			assert.equal(await runOn(current, lint, { env }), await runOn(current, lint));
+			assert.doesNotMatch(
+				await runOn(current, [quorum, 'events', '--kubeconfig', 'kubeconfig'], { env }),
+				/admin-token/,
+			);
 		});
 
 		it('diagnoses without a home directory', async () => {
 			// Without HOME, a user with an account still has a home.
 			const env = { HOME: isRoot ? undefined : '' };
 			const command = [quorum, 'diagnose', ...endpoints, '--window', '0', '--fail-on', 'never'];
-			assert.match(await runOn(oldest, command, { env }), /m0/);
+			assert.match(await runOn(current, command, { env }), /m0/);
 		});
 	});
 
 	describe('a Git URL', () => {
 		const url = (): string => `git+${pathToFileURL(at('checkout')).href}`;
 
-		it('diagnoses and lints as a local package', async () => assertWorks(await install(oldest, url(), 'git-local')));
+		it('diagnoses and lints as a local package', async () => assertWorks(await install(url(), 'git-local')));
 
 		it('diagnoses and lints as a global package', async () =>
-			assertWorks(await install('24', url(), 'git-global', ['--global'])));
+			assertWorks(await install(url(), 'git-global', ['--global'])));
 
 		it('runs the script of the hook and the Action in a fresh clone', async () => {
-			await runOn(oldest, ['git', 'clone', '-q', 'checkout', 'hook']);
-			await assert.rejects(runOn(oldest, [at('hook', 'scripts', 'quorum.sh'), 'lint', 'bad.yaml']), lintError);
+			await runOn(current, ['git', 'clone', '-q', 'checkout', 'hook']);
+			await assert.rejects(runOn(current, [at('hook', 'scripts', 'quorum.sh'), 'lint', 'bad.yaml']), lintError);
 		});
 	});
 });

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { Metafile } from 'esbuild';
 import { bundledPackages } from '../../scripts/notice.ts';
 import { run } from '../../scripts/setup/exec.mjs';
-import { node24, node24Env, root } from '../../scripts/setup/paths.mjs';
+import { root, toolsEnv } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
@@ -34,7 +34,7 @@ describe('The package', () => {
 		// The production build and the scan for secrets take longer than all the rest.
 		this.timeout(480_000);
 		dir = makeTempDir('package');
-		await run('npm', ['run', 'package', '--', 'vsix'], { cwd: root, env: node24Env() });
+		await run('npm', ['run', 'package', '--', 'vsix'], { cwd: root, env: toolsEnv() });
 	});
 
 	before(async function () {
@@ -147,14 +147,14 @@ describe('The package', () => {
 		const endpoints = cluster?.endpoints.join(',') ?? '';
 		const only = ['--check', 'etcd/member-unreachable', '--fail-on', 'never'];
 		const flags = ['--endpoints', endpoints, '--window', '0', '--timeout', '2s', ...only];
-		const text = await run(node24, [join(folder, 'cli.js'), 'diagnose', ...flags], { cwd: dir });
+		const text = await run(process.execPath, [join(folder, 'cli.js'), 'diagnose', ...flags], { cwd: dir });
 		assert.match(text, /etcd\/member-unreachable/);
 	});
 
 	it('reads keys with etcd3, which has no files of its own there', async () => {
 		await cluster?.etcdctl(['put', '/a', 'the value']);
 		const args = ['keys', 'get', '/a', '--endpoints', cluster?.member(0).clientUrl ?? ''];
-		assert.match(await run(node24, [join(installed, 'dist', 'cli.js'), ...args], { cwd: dir }), /the value/);
+		assert.match(await run(process.execPath, [join(installed, 'dist', 'cli.js'), ...args], { cwd: dir }), /the value/);
 	});
 
 	it('diagnoses a real cluster after installation', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { ensureNode } from '../../scripts/setup/node-versions.mjs';
+import { ensureNode, oldestEditorNode } from '../../scripts/setup/node-versions.mjs';
 import { LiveKeys } from '../../src/keys/live-keys.ts';
 import { diagnose, verdictOf } from '../support/command-line.ts';
 import { startKubeApiServer } from '../support/kube-apiserver.ts';
@@ -60,10 +60,8 @@ describe('Real etcd and Kubernetes with intermediate CAs, whose roots no file co
 		assert.equal(await keys.count('/registry/minions/').finally(() => keys.close()), 1);
 	});
 
-	it('work on Node.js 20.19, and 22.0 says what it lacks', async () => {
-		const events = async version =>
-			spawnSync(await ensureNode(version), [cli, 'events', '--kubeconfig', server.kubeconfig()], { encoding: 'utf8' });
-		assert.equal((await events('20.19.0')).status, 0);
-		assert.match((await events('22.0.0')).stderr, /intermediate CA.*22\.9 or later/);
+	it('work on the Node.js of the oldest editor', async () => {
+		const args = [cli, 'events', '--kubeconfig', server.kubeconfig()];
+		assert.equal(spawnSync(await ensureNode(oldestEditorNode), args).status, 0);
 	});
 });

@@ -181,7 +181,7 @@ function forward(channels: Channels, pod: PodDouble | undefined, port: number): 
 	const socket = connect(target, '127.0.0.1');
 	channels.onMessage((channel, bytes) => channel === 0 && socket.write(bytes));
 	channels.onEnd(() => socket.destroy());
-	socket.on('data', bytes => channels.send(0, bytes));
+	socket.on('data', (bytes: Buffer) => channels.send(0, bytes));
 	socket.on('error', error => channels.send(1, Buffer.from(error.message)));
 	socket.on('close', () => channels.end());
 }

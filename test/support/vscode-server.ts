@@ -2,7 +2,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureCodeServer } from '../../scripts/setup/code-server.mjs';
 import { endChild, run, start } from '../../scripts/setup/exec.mjs';
-import { node24 } from '../../scripts/setup/paths.mjs';
 import { installVsix } from '../../scripts/vsix.ts';
 import { freePort } from './ports.ts';
 import { makeTempDir, removeTempDir } from './temp-dir.ts';
@@ -87,7 +86,7 @@ async function waitUntilServing(port: number, log: () => string, ended: () => bo
 
 /** Starts a real VS Code server on loopback, in whose extension host the extension runs. */
 export async function startVsCodeServer(options: VsCodeServerOptions): Promise<VsCodeServer> {
-	const { serverMain } = await ensureCodeServer();
+	const { node, serverMain } = await ensureCodeServer();
 	const dir = makeTempDir('vscode');
 	const dataDir = options.serverDataDir ?? join(dir, 'data');
 	const extensionsDir = options.extensionsDir ?? join(dir, 'extensions');
@@ -102,7 +101,7 @@ export async function startVsCodeServer(options: VsCodeServerOptions): Promise<V
 	const env = { ...Object.fromEntries(inherited), ...makeHome(dir), EXTENSIONS_GALLERY: '{}', ...options.env };
 	const install = (vsix: string, folder: string): Promise<string> => {
 		const own = ['--server-data-dir', dataDir, '--extensions-dir', folder];
-		return run(node24, [serverMain, '--install-extension', vsix, '--force', ...own], { env });
+		return run(node, [serverMain, '--install-extension', vsix, '--force', ...own], { env });
 	};
 	if (options.vsix === 'build') await installVsix(extensionsDir, install);
 	else if (options.vsix !== undefined) await install(options.vsix, extensionsDir);
@@ -112,7 +111,7 @@ export async function startVsCodeServer(options: VsCodeServerOptions): Promise<V
 	const quiet = ['--accept-server-license-terms', '--telemetry-level', 'off', '--disable-update-check', ...trust];
 	// A release build only reads the payload in the URL with the smoke test driver.
 	const driver = options.vsix === undefined ? ['--enable-smoke-test-driver'] : [];
-	const [program = node24, ...args] = [...(options.launcher ?? []), node24];
+	const [program = node, ...args] = [...(options.launcher ?? []), node];
 	const child = start(program, [...args, serverMain, ...flags, ...quiet, ...dirs, ...driver], {
 		stdio: ['ignore', 'pipe', 'pipe'],
 		env,

@@ -4,6 +4,7 @@ import { build, type Metafile } from 'esbuild';
 import { satisfies } from 'semver';
 import { bundleOptions, entries } from '../../../scripts/bundles.ts';
 import { bundledPackages } from '../../../scripts/notice.ts';
+import { oldestEditorNode } from '../../../scripts/setup/node-versions.mjs';
 
 describe('The activation bundle @ci', () => {
 	let metafile: Metafile;
@@ -71,7 +72,6 @@ const libraries = {
 	'cli-mcp': 'node_modules/@modelcontextprotocol/server',
 	'library-client-node': 'node_modules/@kubernetes/client-node',
 	'library-etcd3': 'node_modules/etcd3',
-	'library-polyfills': 'node_modules/core-js',
 	'library-ws': 'node_modules/ws',
 	'library-x509': 'node_modules/@peculiar/x509',
 	'webview-cluster': 'node_modules/uplot',
@@ -114,21 +114,19 @@ describe('A shipped library @ci', () => {
 	});
 
 	it('is imported only through its public entry points', () => {
-		// esbuild enforces "exports". core-js has none, and documents one entry point per feature.
+		// esbuild enforces "exports".
 		const isPublic = (path: string) =>
-			path === packageOf(path) ||
-			path.startsWith('core-js/es/') ||
-			path.startsWith('core-js/stable/') ||
-			'exports' in readJson(`node_modules/${packageOf(path)}/package.json`);
+			path === packageOf(path) || 'exports' in readJson(`node_modules/${packageOf(path)}/package.json`);
 		assert.deepEqual(
 			imported().filter(path => !isPublic(path)),
 			[],
 		);
 	});
 
-	it('supports the oldest Node.js that Quorum supports', () => {
+	it('supports the Node.js of the oldest editor', () => {
 		const bundled = new Set([...metafiles.values()].flatMap(bundledPackages));
-		const supports = (folder: string) => satisfies('20.19.0', readJson(`${folder}/package.json`).engines?.node ?? '*');
+		const supports = (folder: string) =>
+			satisfies(oldestEditorNode, readJson(`${folder}/package.json`).engines?.node ?? '*');
 		assert.deepEqual(
 			[...bundled].filter(folder => !supports(folder)),
 			[],

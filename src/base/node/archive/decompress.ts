@@ -1,6 +1,6 @@
 import { Readable, type Transform } from 'node:stream';
+import { createGunzip, createZstdDecompress } from 'node:zlib';
 import { messageOf } from '../../errors.ts';
-import { t } from '../../localize.ts';
 import { packedWith } from '../../packed-form.ts';
 import { detailsOf } from '../errors.ts';
 import type { ByteSource } from './byte-source.ts';
@@ -18,16 +18,9 @@ export async function* decompress(
 		yield* (await import('./xz.ts')).decompressXz(source, path);
 		return;
 	}
-	const { createGunzip, createZstdDecompress } = process.getBuiltinModule('node:zlib');
 	if (format === 'gzip') {
 		yield* through(source, createGunzip(options), error => incomplete(path, format, messageOf(error)));
 		return;
-	}
-	if (typeof createZstdDecompress !== 'function') {
-		throw new PackedError(
-			path,
-			t('zstd needs Node.js 22.15 or later; this is {0}. Unpack the file with `zstd -d` first.', process.versions.node),
-		);
 	}
 	const failure = (error: unknown): Error =>
 		detailsOf(error).code.includes('windowTooLarge')

@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import { getFileNameLowLevel, openPromise, type Entry, type ZipFile } from 'yauzl';
 import { encryptedWith, packedWith } from '../../packed-form.ts';
 import { detailsOf, reasonOf } from '../errors.ts';
@@ -60,15 +61,12 @@ function refusalOf(entry: Entry): ((archive: string) => string) | undefined {
 	if (entry.isEncrypted()) {
 		return archive => encryptedWith(method === methods.aes ? 'zip (AES)' : 'zip', command, archive);
 	}
-	// Node.js 22.0 and 22.1 cannot compute the checksum.
-	const canCheck = typeof process.getBuiltinModule('node:zlib').crc32 === 'function';
-	const isKnown = canCheck && (method === methods.stored || method === methods.deflate);
+	const isKnown = method === methods.stored || method === methods.deflate;
 	return isKnown ? undefined : archive => packedWith(`zip, method ${method}`, command, archive);
 }
 
 /** The library compares the size, but not the checksum. */
 async function* contentOf(zip: ZipFile, entry: Entry, fail: (error: unknown) => never): AsyncGenerator<Uint8Array> {
-	const { crc32 } = process.getBuiltinModule('node:zlib');
 	let sum = 0;
 	try {
 		for await (const chunk of await zip.openReadStreamPromise(entry)) {

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { ensureNode } from '../../scripts/setup/node-versions.mjs';
+import { ensureNode, oldestEditorNode } from '../../scripts/setup/node-versions.mjs';
 import { freePort } from '../support/ports.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.js');
 
-describe('The command line on Node.js 20', () => {
+describe('The command line on the Node.js of the oldest editor', () => {
 	it('prints no warning when many requests share a deadline', async () => {
 		const ports = await Promise.all(Array.from({ length: 15 }, () => freePort()));
 		const args = ['diagnose', '--endpoints', ports.map(port => `http://127.0.0.1:${port}`).join(), '--window', '0'];
-		const { stdout, stderr } = spawnSync(await ensureNode('20.19.0'), [cli, ...args], { encoding: 'utf8' });
+		const { stdout, stderr } = spawnSync(await ensureNode(oldestEditorNode), [cli, ...args], { encoding: 'utf8' });
 		assert.match(stdout, /15 endpoints/);
 		assert.doesNotMatch(stderr, /Warning/);
 	});
