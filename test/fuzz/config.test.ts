@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseAllDocuments } from 'yaml';
 import { findingsOf } from '../../src/engine/diagnose.ts';
 import type { Finding } from '../../src/model/finding.ts';
@@ -73,8 +73,8 @@ const mutated = fc
 	});
 
 describe('lint with randomly edited files', () => {
-	it('never throws, locates every finding, and removes it with its fix', () => {
-		fc.assert(fc.property(mutated, checkFindings), fuzzRuns(100_000));
+	it('never throws, locates every finding, and removes it with its fix', async () => {
+		await fc.assert(fc.property(mutated, checkFindings), fuzzRuns(100_000));
 	}).timeout(3_600_000);
 });
 

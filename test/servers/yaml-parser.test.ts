@@ -31,7 +31,7 @@ describe('syntax errors compared to the YAML parser of Kubernetes @release', fun
 				.slice(line - 1, name.includes('quote') ? undefined : line)
 				.some(each => each.includes('{{ '));
 		const isForParser = (slip: Slip) => !slip.file.endsWith('.json') && !isInBlock(slip) && !exposesPlaceholder(slip);
-		const slips = someSlips(Number(process.env['QUORUM_SLIPS'] ?? 1500), isForParser);
+		const slips = await someSlips(Number(process.env['QUORUM_SLIPS'] ?? 1500), isForParser);
 		const isRefused = refuses(slips.map(({ text }) => text));
 		refused = slips.filter((_slip, index) => isRefused[index]);
 		accepted = slips.filter((_slip, index) => !isRefused[index]);
@@ -51,7 +51,7 @@ describe('syntax errors compared to the YAML parser of Kubernetes @release', fun
 		);
 	});
 
-	it('has the verdicts that the unit tests expect', () => {
+	it('has the verdicts that the unit tests expect', async () => {
 		const wrong = (texts: readonly string[], isRefused: boolean) =>
 			refuses(texts).flatMap((verdict, index) => (verdict === isRefused ? [] : [texts[index]]));
 		assert.deepEqual(
@@ -70,7 +70,7 @@ describe('syntax errors compared to the YAML parser of Kubernetes @release', fun
 		);
 		assert.deepEqual(
 			wrong(
-				someSlips(Infinity, isSurelyRefused).map(({ text }) => text),
+				(await someSlips(Infinity, isSurelyRefused)).map(({ text }) => text),
 				true,
 			),
 			[],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { lint } from '../../src/config/lint/lint.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf } from '../../src/engine/diagnose.ts';
@@ -75,9 +75,9 @@ export function findingsIn({ file, text }: Pick<Slip, 'file' | 'text'>) {
 }
 
 /** Slips in all valid files, the same in each run. */
-export function someSlips(count: number, isWanted: (slip: Slip) => boolean = () => true): Slip[] {
+export async function someSlips(count: number, isWanted: (slip: Slip) => boolean = () => true): Promise<Slip[]> {
 	const all = validFiles().flatMap(([file, text]) => slipsIn(file, text));
-	const indexes = fc.sample(fc.noBias(fc.nat(all.length - 1)), { seed: 24, numRuns: all.length });
+	const indexes = await fc.sample(fc.noBias(fc.nat(all.length - 1)), { seed: 24, numRuns: all.length });
 	const chosen: Slip[] = [];
 	for (const slip of [...new Set(indexes)].flatMap(index => all[index] ?? [])) {
 		if (chosen.length < count && isWanted(slip)) {

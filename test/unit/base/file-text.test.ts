@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeFile, textOfFile } from '../../../src/base/file-text.ts';
 import { linesIn } from '../../../src/base/node/text-lines.ts';
 import { readPem } from '../../../src/net/pem-file.ts';
@@ -72,9 +72,9 @@ describe('The text of a file', () => {
 		assert.deepEqual(await linesOf(Buffer.from('10 %\r90 %\ndone\n')), ['10 %\r90 %', 'done']);
 	});
 
-	it('is written again with the same bytes', () => {
+	it('is written again with the same bytes', async () => {
 		const byte = fc.oneof(fc.constantFrom(0, 10, 13, 13, 0x61, 0xfe, 0xff), fc.nat(255));
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(byte, { maxLength: 40, size: 'max' }), bytes => {
 				const file = decodeFile(Uint8Array.from(bytes));
 				assert.deepEqual([...file.encode(file.text)], bytes);

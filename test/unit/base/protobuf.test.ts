@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeFields, Message } from '../../../src/base/formats/protobuf.ts';
 
 describe('protobuf', () => {
-	it('decodes what it encodes', () => {
-		fc.assert(
+	it('decodes what it encodes', async () => {
+		await fc.assert(
 			fc.property(fc.nat(), fc.boolean(), fc.string(), (number, flag, text) => {
 				const message = new Message(encodeFields({ 1: number, 2: flag, 3: text }));
 				assert.equal(message.int(1), number);
@@ -25,8 +25,8 @@ describe('protobuf', () => {
 		assert.deepEqual([nothing.id(1), nothing.int(1), nothing.text(1), nothing.messages(1)], ['0', 0, '', []]);
 	});
 
-	it('throws only RangeError for invalid bytes', () => {
-		fc.assert(
+	it('throws only RangeError for invalid bytes', async () => {
+		await fc.assert(
 			fc.property(fc.uint8Array({ maxLength: 200 }), bytes => {
 				try {
 					new Message(bytes).messages(1);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isSecretName, isSecretPath, lineCleaner, withoutSecretsIn } from '../../../src/base/secrets.ts';
 
 describe('Removing secrets from a text', () => {
@@ -83,11 +83,11 @@ describe('Removing secrets from a text', () => {
 		});
 	}
 
-	it('removes any quoted value at any depth of escaping, and leaves valid JSON', () => {
+	it('removes any quoted value at any depth of escaping, and leaves valid JSON', async () => {
 		const names = fc.constantFrom('password', 'clientSecret', 'X-Api-Key', 'client-key-data', 'ETCDCTL_USER');
 		const nested = (value: object, depth: number): string =>
 			JSON.stringify(depth === 0 ? value : { msg: nested(value, depth - 1) });
-		fc.assert(
+		await fc.assert(
 			fc.property(names, fc.string(), fc.nat(2), (name, secret, depth) => {
 				const text = (value: string) => nested({ [name]: value, next: 'kept' }, depth);
 				assert.equal(withoutSecretsIn(text(`x${secret}`)), text('(removed)'));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'yaml';
 import { yamlText, type Json } from '../../../src/base/yaml-text.ts';
 
@@ -52,7 +52,7 @@ describe('a value as YAML', () => {
 		assert.equal(yamlText({ '<<': 'a\x7f\x85\u2028\uffff' }), '"<<": "a\\u007f\\u0085\\u2028\\uffff"\n');
 	});
 
-	it('parses to the same value in YAML 1.1 and 1.2', () => {
+	it('parses to the same value in YAML 1.1 and 1.2', async () => {
 		const odd = fc.constantFrom(
 			'yes',
 			'null',
@@ -115,7 +115,7 @@ describe('a value as YAML', () => {
 				fc.dictionary(text, tie('value'), { maxKeys: 4 }),
 			),
 		}));
-		fc.assert(
+		await fc.assert(
 			fc.property(value, each => {
 				const plain = JSON.parse(JSON.stringify(each)) as Json;
 				for (const version of ['1.1', '1.2'] as const) {

@@ -55,13 +55,13 @@ describe('Masked files of a host', function () {
 		}
 	});
 
-	it('keep a syntax error in its line', () => {
+	it('keep a syntax error in its line', async () => {
 		const files = new Map(filesIn('config-silent').map(file => [file.path, file]));
 		const syntaxErrors = (path, text) => errorsIn(path, text).flatMap(({ at }) => (/l-invalid:/.test(at) ? at : []));
 		const toml =
 			'# a\nversion = 2\n[plugins."io.containerd.grpc.v1.cri"]\n  one = "a"\n  two = 1.5\n  three = 1048576\n';
 		const broken = [
-			...someSlips(250, ({ file }) => files.has(file)).map(({ file, text }) => ({ ...files.get(file), text })),
+			...(await someSlips(250, ({ file }) => files.has(file))).map(({ file, text }) => ({ ...files.get(file), text })),
 			...['x = "open', 'x = bare', 'x "y"', '[a.b', 'one = 1', 'x = "\\d"', 'x = [1 2]'].map(line => ({
 				path: '/etc/containerd/config.toml',
 				use: 'runtime-config',

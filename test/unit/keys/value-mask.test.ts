@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ValueMask } from '../../../src/keys/value-mask.ts';
 import { decodeValue } from '../../../src/storage/format/decoded-value.ts';
 
@@ -53,7 +53,7 @@ describe('A value in an editor', () => {
 		assert.equal(edit(stored, 'e', 'e\r\nf').result, `${stored}\r\nf`);
 	});
 
-	it('is stored unchanged without an edit', () => {
+	it('is stored unchanged without an edit', async () => {
 		const parts = [
 			'a',
 			' ',
@@ -75,6 +75,6 @@ describe('A value in an editor', () => {
 			const mask = new ValueMask(key);
 			assert.equal(mask.restore(mask.show(stored), stored), stored);
 		});
-		fc.assert(property, { seed: 1, numRuns: 1000 });
+		await fc.assert(property, { seed: 1, numRuns: 1000 });
 	});
 });

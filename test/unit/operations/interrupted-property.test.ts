@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { renewalPlan } from '../../../src/operations/certificates/renewal-plan.ts';
 import type { Plan } from '../../../src/operations/plan.ts';
 import { isAssessed } from '../../../src/operations/recovery/assessment.ts';
@@ -164,7 +164,7 @@ describe('A plan on simulated hosts that is killed between any two steps', () =>
 		it(`loses no acknowledged write that it did not list, whatever happens to the cluster: ${kind}`, async () => {
 			let outdated = 0;
 			await fc.assert(
-				fc.asyncProperty(fc.nat(2), anyEvents, async (lagging, events) => {
+				fc.property(fc.nat(2), anyEvents, async (lagging, events) => {
 					const cluster = clusterFor(kind, lagging);
 					const plan = firstPlan(lagging);
 					const end = await run(cluster, plan, events);
@@ -187,7 +187,7 @@ describe('A plan on simulated hosts that is killed between any two steps', () =>
 
 		it(`completes if only the terms rise: ${kind}`, () =>
 			fc.assert(
-				fc.asyncProperty(fc.nat(2), eventsOf('nothing', 'elections fail'), async (lagging, events) => {
+				fc.property(fc.nat(2), eventsOf('nothing', 'elections fail'), async (lagging, events) => {
 					const cluster = clusterFor(kind, lagging);
 					const end = await run(cluster, firstPlan(lagging), events);
 					assert.equal(end.outcome, 'completed', 'reported' in end ? `${end.stopped.id}: ${end.reported}` : '');

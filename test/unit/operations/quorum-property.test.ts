@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { mock } from 'node:test';
 import timers from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ExpectedError } from '../../../src/base/errors.ts';
 import { liveVoters, type ClusterState } from '../../../src/operations/cluster-state.ts';
 import type { Executors } from '../../../src/operations/executor.ts';
@@ -159,7 +159,7 @@ describe('In simulated clusters of one to five voters with faults', () => {
 
 	it('plans count exactly the voters that can vote', () =>
 		fc.assert(
-			fc.asyncProperty(layouts, async layout => {
+			fc.property(layouts, async layout => {
 				const cluster = new SimulatedCluster(layout);
 				const counted = (await unlessRefused(async () => liveVoters(await readState(cluster)))) ?? [];
 				assert.deepEqual(
@@ -174,7 +174,7 @@ describe('In simulated clusters of one to five voters with faults', () => {
 		it(`${name} refuses, keeps the quorum or announces the interruption`, async () => {
 			let completed = 0;
 			await fc.assert(
-				fc.asyncProperty(layouts, fc.nat(6), failures, async (layout, member, failure) => {
+				fc.property(layouts, fc.nat(6), failures, async (layout, member, failure) => {
 					const cluster = new SimulatedCluster(layout);
 					const plan = await planFor(cluster, name, member);
 					if (!plan) return;
@@ -197,7 +197,7 @@ describe('In simulated clusters of one to five voters with faults', () => {
 		// Only the condition of its step shows whether a learner receives entries.
 		const names = fc.constantFrom(...Object.keys(plans).filter(name => name !== 'promotePlan'));
 		return fc.assert(
-			fc.asyncProperty(layouts, names, fc.nat(6), async (layout, name, member) => {
+			fc.property(layouts, names, fc.nat(6), async (layout, name, member) => {
 				const cluster = new SimulatedCluster(layout);
 				const plan = await planFor(cluster, name, member);
 				if (!plan) return;
@@ -210,7 +210,7 @@ describe('In simulated clusters of one to five voters with faults', () => {
 
 	it('a faulty voter can be replaced while the others have quorum', () =>
 		fc.assert(
-			fc.asyncProperty(layouts, async layout => {
+			fc.property(layouts, async layout => {
 				const cluster = new SimulatedCluster({ ...layout, learners: [] });
 				const faulty = layout.voters.findIndex(each => each !== 'healthy');
 				fc.pre(faulty >= 0 && cluster.leader !== undefined);
@@ -224,7 +224,7 @@ describe('In simulated clusters of one to five voters with faults', () => {
 		const names = fc.constantFrom('removeMemberPlan', 'replaceMemberPlan');
 		const changes = fc.constantFrom('heal', 'remove', 'move');
 		await fc.assert(
-			fc.asyncProperty(fault, names, changes, fc.nat(2), fc.boolean(), async (down, name, change, at, isKilled) => {
+			fc.property(fault, names, changes, fc.nat(2), fc.boolean(), async (down, name, change, at, isKilled) => {
 				const voters: Health[] = ['healthy', 'healthy', 'healthy', 'healthy', down];
 				const cluster = new SimulatedCluster({ voters, learners: [], isElecting: false, areLearnersHidden: false });
 				const plan = await planFor(cluster, name, 4);
@@ -257,9 +257,9 @@ describe('In simulated clusters of one to five voters with faults', () => {
 		assert.deepEqual(seen, { holds: false, reported: 'Could not check the progress of member a1: No response.' });
 	});
 
-	it('a recovery is offered only without a leader', () => {
+	it('a recovery is offered only without a leader', async () => {
 		let offered = 0;
-		fc.assert(
+		await fc.assert(
 			fc.property(layouts, fc.array(fc.nat(6), { maxLength: 4 }), (layout, withoutSsh) => {
 				const cluster = new SimulatedCluster(layout);
 				const recoveries = decide(assess(cluster, withoutSsh)).ways.filter(isRecovery);

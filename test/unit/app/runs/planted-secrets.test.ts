@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { withoutSecretsIn } from '../../../../src/base/secrets.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { eventOf } from '../../../../src/kubernetes/events/events.ts';
@@ -131,10 +131,10 @@ const logLines = [
 
 const letters = (pattern: RegExp, seed: number) =>
 	fc.sample(fc.noBias(fc.stringMatching(pattern)), { seed, numRuns: 997 });
+const [secrets, names] = [await letters(/^[a-zA-Z0-9]{6}$/, 1), await letters(/^[b-df-hj-np-tv-z]{7}$/, 2)];
 
 describe('Secrets with unknown names', function () {
 	this.timeout(60_000);
-	const [secrets, names] = [letters(/^[a-zA-Z0-9]{6}$/, 1), letters(/^[b-df-hj-np-tv-z]{7}$/, 2)];
 	let count = 0;
 	const plant = (text: string): string =>
 		text.replace(/[§¤¥]/g, sign => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fuzzRuns } from '../../../support/fuzz-runs.ts';
 import { allChecks } from '../../../../src/app/checks-for.ts';
 import { judgeRun } from '../../../../src/app/judge-at-once.ts';
@@ -119,7 +119,7 @@ describe('reading a recording', () => {
 		);
 	});
 
-	it('either rejects a damaged recording or can check it', () => {
+	it('either rejects a damaged recording or can check it', async () => {
 		const whole = JSON.parse(good) as unknown;
 		const paths: (readonly (string | number)[])[] = [];
 		const walk = (value: unknown, path: readonly (string | number)[]): void => {
@@ -130,7 +130,7 @@ describe('reading a recording', () => {
 		};
 		walk(whole, []);
 		const junk = fc.constantFrom(null, -1, 1e308, '', 'x', '::', 'https://', [], {}, true, [null], undefined);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.constantFrom(...paths.slice(1)), junk, (path, value) => {
 				const copy = structuredClone(whole);
 				const parent = path.slice(0, -1).reduce((at, key) => (at as Record<string, unknown>)[key], copy);

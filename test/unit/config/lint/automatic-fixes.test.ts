@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeFile } from '../../../../src/base/file-text.ts';
 import { fixFiles } from '../../../../src/config/lint/fix-files.ts';
 import { migrateFile } from '../../../../src/config/lint/migrate.ts';
@@ -85,10 +85,10 @@ describe('All automatic fixes @ci', function () {
 		{ kubernetes: '1.34.1', etcd: '3.6.5' },
 		{ etcd: '3.7.0' },
 	);
-	const draws = fc.sample(fc.tuple(releases, fc.nat()), { seed: 38, numRuns: fixtures.length });
 
 	for (const [name, vary] of Object.entries({ 'no change': (text: string) => text, ...variations })) {
-		it(`keep the settings in effect of each fixture with ${name}`, () => {
+		it(`keep the settings in effect of each fixture with ${name}`, async () => {
+			const draws = await fc.sample(fc.tuple(releases, fc.nat()), { seed: 38, numRuns: fixtures.length });
 			let changed = 0;
 			for (const [index, fixture] of fixtures.entries()) {
 				const [targets, pick] = draws[index] ?? assert.fail();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { decodeFile } from '../../../../src/base/file-text.ts';
 import { fixFiles, offeredFix } from '../../../../src/config/lint/fix-files.ts';
 import { lint } from '../../../../src/config/lint/lint.ts';
@@ -64,8 +64,8 @@ async function run(files: Record<string, string | Uint8Array>, ...args: string[]
 describe('A fix or migration', function () {
 	this.timeout(180_000);
 
-	it('adds no error to any fixture, for a random Kubernetes version @ci', () => {
-		const minors = fc.sample(fc.integer({ min: 22, max: 37 }), { seed: 20, numRuns: changeable().length });
+	it('adds no error to any fixture, for a random Kubernetes version @ci', async () => {
+		const minors = await fc.sample(fc.integer({ min: 22, max: 37 }), { seed: 20, numRuns: changeable().length });
 		let offered = 0;
 		for (const [index, fixture] of changeable().entries()) {
 			const version = `1.${minors[index]}.1`;
@@ -164,13 +164,13 @@ const encodings: Record<string, (text: string) => Buffer> = {
 describe('The bytes outside of a fix or migration', function () {
 	this.timeout(180_000);
 
-	it('stay the same in each fixture, with a random encoding and random line ends @ci', () => {
+	it('stay the same in each fixture, with a random encoding and random line ends @ci', async () => {
 		const form = fc.record({
 			encoding: fc.constantFrom(...Object.entries(encodings)),
 			ends: fc.array(fc.constantFrom('\n', '\r\n'), { minLength: 1, maxLength: 5 }),
 			last: fc.constantFrom('', '\n', '\r\n', '\n\n'),
 		});
-		const forms = fc.sample(form, { seed: 20, numRuns: changeable().length });
+		const forms = await fc.sample(form, { seed: 20, numRuns: changeable().length });
 		const linesOf = (text: string) => text.split(/(?<=\n)/);
 		let compared = 0;
 		for (const [index, { path, text: fixture }] of changeable().entries()) {
@@ -210,9 +210,9 @@ describe('The bytes outside of a fix or migration', function () {
 		});
 	}
 
-	it('stay the same for any bytes', () => {
+	it('stay the same for any bytes', async () => {
 		const marks = fc.constantFrom<number[]>([], [0xff, 0xfe], [0xfe, 0xff], [0xef, 0xbb, 0xbf]);
-		fc.assert(
+		await fc.assert(
 			fc.property(marks, fc.uint8Array(), (mark, rest) => {
 				const bytes = Uint8Array.from([...mark, ...rest]);
 				const file = decodeFile(bytes);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseFile, type ParsedFile } from '../../../../src/config/parse/index.ts';
 import { fixturesOf } from '../lint-of.ts';
 
@@ -34,8 +34,8 @@ function all({ configs, descriptions, problems, documents }: ParsedFile) {
 }
 
 describe('parsing a file again after an edit', () => {
-	it('has the same result as parsing a new file', () => {
-		fc.assert(
+	it('has the same result as parsing a new file', async () => {
+		await fc.assert(
 			fc.property(edited, ({ before, after }) => {
 				const former = parseFile({ path: 'f.yaml', text: before });
 				const again = parseFile({ path: 'f.yaml', text: after }, former);

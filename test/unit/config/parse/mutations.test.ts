@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fuzzRuns } from '../../../support/fuzz-runs.ts';
 import type { Anchor } from '../../../../src/model/finding.ts';
 import {
@@ -94,8 +94,8 @@ function anchorsOf(set: ManifestSet): Anchor[] {
 }
 
 describe('incomplete files during an edit', () => {
-	it('never cause an exception or a location outside the text', () => {
-		fc.assert(
+	it('never cause an exception or a location outside the text', async () => {
+		await fc.assert(
 			fc.property(mutated, text => {
 				const set = parseFiles([{ path: 'f', text }]);
 				// `parseFile` catches unexpected errors; none may occur.
@@ -114,9 +114,9 @@ describe('incomplete files during an edit', () => {
 		);
 	}).timeout(120_000);
 
-	it('keep the location of a flag when lines above it change', () => {
+	it('keep the location of a flag when lines above it change', async () => {
 		const pod = fixtures.find(text => text.includes('--quota-backend-bytes=8589934592')) ?? '';
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(fc.constantFrom('# a comment\n', '\n', '# é𝔞\r\n'), { maxLength: 20 }), lines => {
 				const text = lines.join('') + pod;
 				const place = locate(flag('quota-backend-bytes', 'cp-1'), parseFiles([{ path: 'f', text }]));

@@ -32,8 +32,8 @@ function shown(text: string, file = 'f.yaml'): string[] {
 }
 
 describe('syntax errors', () => {
-	it('reports slips in every kind of file, in or near their line, and nothing else', () => {
-		assertReported(someSlips(400, isSurelyRefused));
+	it('reports slips in every kind of file, in or near their line, and nothing else', async () => {
+		assertReported(await someSlips(400, isSurelyRefused));
 	});
 
 	it('recognizes every kind of file when no tree is left', () => {

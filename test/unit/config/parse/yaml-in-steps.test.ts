@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { visit } from 'yaml';
 import { finish } from '../../../../src/base/node/yielding.ts';
 import { parseYamlInSteps } from '../../../../src/config/parse/limits.ts';
@@ -31,7 +31,7 @@ describe('YAML that is parsed in steps', () => {
 				.then(read)
 				.catch(({ name }: Error) => name);
 		await fc.assert(
-			fc.asyncProperty(fc.array(line, { maxLength: 7 }), async lines => {
+			fc.property(fc.array(line, { maxLength: 7 }), async lines => {
 				const text = ['a:', ...lines].join('\n');
 				assert.deepEqual(
 					await outcome(() => finish(readPlainYamlInSteps(text, new Set()))),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
 	countAbove,
 	countBeyond,
@@ -67,9 +67,9 @@ describe('histograms', () => {
 		assert.equal(countBeyond(histogram, 0.05), 100);
 	});
 
-	it('keep a quantile within the bucket of its rank', () => {
+	it('keep a quantile within the bucket of its rank', async () => {
 		const bounds = [0.1, 0.2, 0.4, 0.8];
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(fc.double({ min: 0.001, max: 0.8, noNaN: true }), { minLength: 1 }), values => {
 				const counts = [...bounds, Infinity].map(
 					bound => [bound, values.filter(value => value <= bound).length] as const,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { fastCrc32c } from '../../../../src/storage/node/digests.ts';
 import { crc32c } from '../../../../src/storage/format/crc32c.ts';
 
@@ -9,8 +9,8 @@ describe('CRC32C', () => {
 		assert.equal(crc32c(Buffer.alloc(32)), 0x8a9136aa);
 	});
 
-	it('can be continued from an earlier checksum', () => {
-		fc.assert(
+	it('can be continued from an earlier checksum', async () => {
+		await fc.assert(
 			fc.property(fc.uint8Array({ maxLength: 100 }), fc.uint8Array({ maxLength: 100 }), (a, b) => {
 				assert.equal(crc32c(b, crc32c(a)), crc32c(Buffer.concat([a, b])));
 			}),
@@ -18,7 +18,7 @@ describe('CRC32C', () => {
 	});
 
 	it('is the same in WebAssembly', async () => {
-		const pieces = fc.sample(fc.uint8Array({ maxLength: 40_000, size: 'max' }), 20);
+		const pieces = await fc.sample(fc.uint8Array({ maxLength: 40_000, size: 'max' }), 20);
 		const fast = await fastCrc32c();
 		pieces.forEach(piece => fast.update(piece));
 		assert.equal(fast.value(), crc32c(Buffer.concat(pieces)));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { checkStructure } from '../../../../src/storage/format/bbolt/bbolt-check.ts';
 import { openDatabase, type Database } from '../../../../src/storage/format/database.ts';
 import { etcdStore } from '../../../../src/storage/format/etcd-store.ts';
@@ -95,9 +95,9 @@ describe('the tree of keys', () => {
 		assert.deepEqual(keyTreePage(names, '/a/b/d', undefined, 10).rows, [{ kind: 'key', name: '/a/b/d' }]);
 	});
 
-	it('contains each key once for any keys and page size', () => {
+	it('contains each key once for any keys and page size', async () => {
 		const name = fc.array(fc.constantFrom('/', 'a', 'b', '\u00ff'), { maxLength: 6 }).map(parts => parts.join(''));
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.uniqueArray(name.filter(Boolean)), fc.integer({ min: 1, max: 5 }), (all, limit) => {
 				const sorted = [...all].sort();
 				const collect = (prefix: string): string[] => {

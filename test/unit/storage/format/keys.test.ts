@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeFields, Message } from '../../../../src/base/formats/protobuf.ts';
 import { openDatabase, type Database } from '../../../../src/storage/format/database.ts';
 import { decodeKeyValue } from '../../../../src/storage/format/key-value.ts';
@@ -46,9 +46,9 @@ describe('stored keys', () => {
 		assert.equal(etcdStore(database).changeAt({ main: 4711, sub: 0, isTombstone: false }), undefined);
 	});
 
-	it('are decoded like with a general protobuf decoder', () => {
+	it('are decoded like with a general protobuf decoder', async () => {
 		const number = fc.integer({ min: 0, max: 2 ** 50 });
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.string(), number, number, number, fc.string(), (key, create, mod, version, value) => {
 				const message = encodeFields({ 1: key, 2: create, 3: mod, 4: version, 5: value });
 				const pair = decodeKeyValue(message);
@@ -62,8 +62,8 @@ describe('stored keys', () => {
 		);
 	});
 
-	it('can contain any bytes and are sorted by them', () => {
-		fc.assert(
+	it('can contain any bytes and are sorted by them', async () => {
+		await fc.assert(
 			fc.property(fc.uint8Array(), fc.uint8Array(), (a, b) => {
 				assert.deepEqual(bytesOf(mapKeyOf(a)), a);
 				assert.equal(

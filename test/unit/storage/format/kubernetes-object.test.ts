@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { messageReferences, messageShape } from '../../../../src/storage/format/kubernetes-messages.ts';
 import { decodeKubernetes } from '../../../../src/storage/format/kubernetes-object.ts';
 import { kubernetesValues } from '../../../../src/storage/format/kubernetes-values.ts';
@@ -184,10 +184,10 @@ describe('a stored Kubernetes object', () => {
 		assert.equal(JSON.stringify(decodeKubernetes(bytes)?.object['data']), '{"__proto__":"x"}');
 	});
 
-	it('is undefined if it is damaged, and never throws', () => {
+	it('is undefined if it is damaged, and never throws', async () => {
 		const whole = kubernetesBytes('v1', 'Service', metadata, [2, [[3, '10.0.0.1']]]);
 		assert.equal(decodeKubernetes(whole.subarray(0, -6)), undefined);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.nat(whole.length - 5), fc.nat(255), (at, byte) => {
 				const damaged = Uint8Array.from(whole);
 				damaged[at + 4] = byte;

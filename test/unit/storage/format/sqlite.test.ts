@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { atOnce } from '../../../../src/base/at-once.ts';
 import { ExpectedError } from '../../../../src/base/errors.ts';
 import type { StoredChange } from '../../../../src/storage/format/key-store.ts';
@@ -136,7 +136,7 @@ describe('the SQLite database of K3s', () => {
 		assert.deepEqual(problemsOf(store).slice(0, 1), ['The page refers to page 2, which is already in use.']);
 	});
 
-	it('gives rows in order or an expected error, whichever bytes are wrong', () => {
+	it('gives rows in order or an expected error, whichever bytes are wrong', async () => {
 		using file = new KineFile(path, 512);
 		fill(file, 60, 700);
 		file.compact(30);
@@ -159,7 +159,7 @@ describe('the SQLite database of K3s', () => {
 				assert.ok(error instanceof ExpectedError, String(error));
 			}
 		});
-		fc.assert(property, { numRuns: 100 });
+		await fc.assert(property, { numRuns: 100 });
 	});
 
 	describe('while it is written', () => {
