@@ -17,6 +17,8 @@ export interface DecodedValue {
 
 /** Binary values are truncated to this size. */
 const maxHexBytes = 64 * 1024;
+/** The size of the indentation grows with the square of the depth. */
+const maxIndentedDepth = 200;
 
 /**
  * Whether secrets are shown. `inside-values` is for scripts, which may write a value back: it hides Secrets and the
@@ -118,23 +120,23 @@ function jsonValue(text: string, reveal: boolean): DecodedValue {
 		what: isOfKubernetes
 			? t('Kubernetes object {0} {1}, stored as JSON like all custom resources', apiVersion, kind)
 			: t('JSON text'),
-		text: isHidden ? JSON.stringify(object, undefined, 2) : indented(text, parsed),
+		text: isHidden && object ? indented(JSON.stringify(object), object) : indented(text, parsed),
 		notes: [],
 		isHidden,
 		...(object && { object }),
 	};
 }
 
-/** Returns the original text if parsing would change numbers, or if it is nested too deeply to print. */
+/** Returns the original text if parsing would change numbers, or if it is nested too deeply to indent. */
 function indented(text: string, parsed: Json): string {
-	try {
-		return /\d{16}/.test(text) ? text : JSON.stringify(parsed, undefined, 2);
-	} catch (error) {
-		if (error instanceof RangeError) {
-			return text;
-		}
-		throw error;
+	return /\d{16}/.test(text) || isDeeperThan(maxIndentedDepth, parsed) ? text : JSON.stringify(parsed, undefined, 2);
+}
+
+function isDeeperThan(depth: number, value: Json | undefined): boolean {
+	if (typeof value !== 'object' || value === null) {
+		return false;
 	}
+	return depth === 0 || Object.values(value).some(each => isDeeperThan(depth - 1, each));
 }
 
 function hexValue(value: Uint8Array): DecodedValue {
