@@ -10,6 +10,8 @@ const suite = 'bookworm';
 const packages = [
 	...['containerd', 'runc', 'containernetworking-plugins', 'openssh-server', 'openssl', 'curl', 'busybox-static'],
 	...['iptables', 'iproute2', 'procps', 'mount', 'kmod', 'conntrack', 'socat', 'ethtool'],
+	// For Node.js, which the tests bring to the node.
+	'libatomic1',
 ];
 
 /** Makes the folder `root` in `draft`. With `coredns`, it has the images of kubeadm's add-ons too. */
