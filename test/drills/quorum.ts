@@ -14,7 +14,9 @@ function copyQuorum(): string {
 	const dir = makeTempDir('quorum');
 	chmodSync(dir, 0o755);
 	for (const name of ['dist', 'package.json']) cpSync(join(root, name), join(dir, name), { recursive: true });
-	const script = `#!/bin/sh\nXDG_CACHE_HOME=${dir} exec nice -n 5 ${process.execPath} ${dir}/dist/cli.js "$@"\n`;
+	// The hosts of a lab have their own /usr/local/bin, where Node.js is often installed.
+	cpSync(process.execPath, join(dir, 'node'), { dereference: true });
+	const script = `#!/bin/sh\nXDG_CACHE_HOME=${dir} exec nice -n 5 ${dir}/node ${dir}/dist/cli.js "$@"\n`;
 	writeFileSync(join(dir, 'quorum'), script, { mode: 0o755 });
 	return join(dir, 'quorum');
 }
