@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { Client, credentials, type ChannelCredentials } from '@grpc/grpc-js';
+import { Client, credentials } from '@grpc/grpc-js';
 
 export interface ClientTls {
 	ca: string;
@@ -12,9 +12,14 @@ export interface Load {
 	stop(): Promise<{ puts: number; failed: number; putsPerSecond: number }>;
 }
 
-export function channelCredentials(tls: ClientTls | undefined): ChannelCredentials {
-	if (tls === undefined) return credentials.createInsecure();
-	return credentials.createSsl(readFileSync(tls.ca), readFileSync(tls.key), readFileSync(tls.cert));
+/** grpc-js would send the address as the server name, which Node.js refuses. The certificates of members also have this name. */
+export const namedLocalhost = { 'grpc.ssl_target_name_override': 'localhost' };
+
+export function openClient(url: string, tls: ClientTls | undefined): Client {
+	const { host } = new URL(url);
+	if (tls === undefined) return new Client(host, credentials.createInsecure());
+	const secure = credentials.createSsl(readFileSync(tls.ca), readFileSync(tls.key), readFileSync(tls.cert));
+	return new Client(host, secure, namedLocalhost);
 }
 
 function varint(value: number): Buffer {
@@ -41,7 +46,7 @@ export class Writer {
 	readonly #client: Client;
 
 	constructor(url: string, tls?: ClientTls) {
-		this.#client = new Client(new URL(url).host, channelCredentials(tls));
+		this.#client = openClient(url, tls);
 	}
 
 	put(key: string, value: Buffer, deadlineMs = 10_000): Promise<void> {

@@ -1,5 +1,4 @@
-import { Client } from '@grpc/grpc-js';
-import { channelCredentials, type ClientTls } from './load.ts';
+import { openClient, type ClientTls } from './load.ts';
 
 /** Encodes a WatchRequest: field 1 is the create request, and its field 1 the key. */
 function watchRequest(key: string): Buffer {
@@ -13,7 +12,7 @@ export async function openWatches(
 	{ streams, watchesEach, perSecond }: { streams: number; watchesEach: number; perSecond: number },
 	tls?: ClientTls,
 ): Promise<{ close(): void }> {
-	const client = new Client(new URL(url).host, channelCredentials(tls));
+	const client = openClient(url, tls);
 	const opened = Array.from({ length: streams }, () => {
 		const stream = client.makeBidiStreamRequest('/etcdserverpb.Watch/Watch', watchRequest, answer => answer);
 		stream.on('data', () => undefined);

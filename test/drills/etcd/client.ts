@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { Etcd3 } from 'etcd3';
+import { namedLocalhost } from '../../support/load.ts';
 
 const { hosts, tls, auth, pauseMs, writers } = JSON.parse(process.argv[2]);
 const [rootCertificate, certChain, privateKey] = (tls ?? []).map(path => readFileSync(path));
@@ -22,7 +23,7 @@ for (; ; await setTimeout(500)) {
 	const client = new Etcd3({
 		hosts,
 		auth,
-		...(tls && { credentials: { rootCertificate, certChain, privateKey } }),
+		...(tls && { credentials: { rootCertificate, certChain, privateKey }, grpcOptions: namedLocalhost }),
 		defaultCallOptions: ({ isStream }) => (isStream ? {} : { deadline: Date.now() + 2000 }),
 	});
 	client.watch().prefix('/shop/carts/').watcher().on('error', report);
