@@ -5,7 +5,7 @@ import { aptInstall, hasDebian } from './debian.mjs';
 import { ensureEtcd } from './etcd.mjs';
 import { buildGo, pinnedVersion } from './go-build.mjs';
 import { ensureKubernetes } from './kubernetes.mjs';
-import { makeNodeRoot } from './node-root.mjs';
+import { makeNodeRoot, packagesTag } from './node-root.mjs';
 import { cacheDir, which } from './paths.mjs';
 import { publish } from './publish.mjs';
 
@@ -32,7 +32,7 @@ export async function ensureCluster() {
 	await ensureMachineTools();
 	const etcd = await ensureEtcd('3.6');
 	const kubernetes = await ensureCommands(commands, '1.36');
-	const root = join(cacheDir(), 'cluster', `${kubernetes.version}-${etcd.version}`, 'root');
+	const root = join(cacheDir(), 'cluster', `${kubernetes.version}-${etcd.version}-${packagesTag}`, 'root');
 	const fresh = await publish(dirname(root), draft => makeNodeRoot(draft, { kubernetes, etcd }));
 	return { root, version: kubernetes.version, etcd, source: fresh ? 'made' : 'cache' };
 }
@@ -43,7 +43,8 @@ export async function ensureDrillNodes() {
 	const etcd = await ensureEtcd('3.6');
 	const kubernetes = await ensureCommands([...commands, 'kube-proxy']);
 	const coredns = await ensureCoreDns();
-	const root = join(cacheDir(), 'drill-nodes', `${kubernetes.version}-${etcd.version}-${coredns.version}`, 'root');
+	const name = `${kubernetes.version}-${etcd.version}-${coredns.version}-${packagesTag}`;
+	const root = join(cacheDir(), 'drill-nodes', name, 'root');
 	const fresh = await publish(dirname(root), draft =>
 		makeNodeRoot(draft, { kubernetes, etcd, coredns, morePackages: ['systemd'] }),
 	);

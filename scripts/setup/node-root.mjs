@@ -14,6 +14,9 @@ const packages = [
 	'libatomic1',
 ];
 
+/** A part of the name of a root in the cache, so that another list of packages makes a new one. */
+export const packagesTag = createHash('sha256').update(packages.join()).digest('hex').slice(0, 8);
+
 /** Makes the folder `root` in `draft`. With `coredns`, it has the images of kubeadm's add-ons too. */
 export async function makeNodeRoot(draft, { kubernetes, etcd, coredns, morePackages = [] }) {
 	const { files, version } = kubernetes;

@@ -14,7 +14,7 @@
 set -e
 here=$(cd "$(dirname "$0")" && pwd)
 cache=${QUORUM_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/quorum}
-export ROOT=${QUORUM_NODE_ROOT:-$(ls -d "$cache"/cluster/*/root | tail -1)} DIR=/run/quorum-cluster
+export ROOT=${QUORUM_NODE_ROOT:-$(ls -dt "$cache"/cluster/*/root | head -1)} DIR=/run/quorum-cluster
 ip_of() { echo "10.77.0.1${1#cp}"; } # cp1: 10.77.0.11
 on() {
 	nsenter -t "$(cat "$DIR/$1/pid")" -m -u -i -n -p -C -r -w \

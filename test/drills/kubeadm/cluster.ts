@@ -33,7 +33,7 @@ export async function bootNodes(machines: Machines, size: number): Promise<Nodes
 	await machines.start({
 		names: [...Array.from({ length: size }, (_, index) => `cp-${index + 1}`), 'worker-1'],
 		script: join(import.meta.dirname, 'node.sh'),
-		args: [installed.root, dirname(findQuorum()), process.execPath],
+		args: [installed.root, dirname(findQuorum())],
 		programs: { quorum: findQuorum() },
 		hasNames: false,
 	});
