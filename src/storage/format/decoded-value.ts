@@ -115,21 +115,23 @@ function jsonValue(text: string, reveal: boolean): DecodedValue {
 	const isOfKubernetes = typeof apiVersion === 'string' && typeof kind === 'string' && isJsonObject(parsed);
 	const isHidden = isOfKubernetes && kind === 'Secret' && !reveal;
 	const object = isOfKubernetes ? (isHidden ? withoutSecretValues(parsed) : parsed) : undefined;
+	// Parsing changes numbers with this many digits.
+	const isExact = !/\d{16}/.test(text);
 	return {
 		format: 'json',
 		what: isOfKubernetes
 			? t('Kubernetes object {0} {1}, stored as JSON like all custom resources', apiVersion, kind)
 			: t('JSON text'),
-		text: isHidden && object ? indented(JSON.stringify(object), object) : indented(text, parsed),
+		text: isHidden && object ? indented(object) : isExact ? indented(parsed, text) : text,
 		notes: [],
 		isHidden,
 		...(object && { object }),
 	};
 }
 
-/** Returns the original text if parsing would change numbers, or if it is nested too deeply to indent. */
-function indented(text: string, parsed: Json): string {
-	return /\d{16}/.test(text) || isDeeperThan(maxIndentedDepth, parsed) ? text : JSON.stringify(parsed, undefined, 2);
+/** `text` is the value as it is stored, which is shown if it is nested too deeply to indent. */
+function indented(value: Json, text?: string): string {
+	return isDeeperThan(maxIndentedDepth, value) ? (text ?? JSON.stringify(value)) : JSON.stringify(value, undefined, 2);
 }
 
 function isDeeperThan(depth: number, value: Json | undefined): boolean {
