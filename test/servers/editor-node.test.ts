@@ -14,4 +14,14 @@ describe('The command line on the Node.js of the oldest editor', () => {
 		assert.match(stdout, /15 endpoints/);
 		assert.doesNotMatch(stderr, /Warning/);
 	});
+
+	it('keeps a deadline that only a combined signal refers to', async () => {
+		const script = `await import(process.argv[1]);
+			const signal = AbortSignal.any([AbortSignal.timeout(100)]);
+			setImmediate(gc);
+			setTimeout(() => console.log('aborted:', signal.aborted), 200);`;
+		const args = ['--expose-gc', '--input-type=module', '-e', script, cli, '--version'];
+		const { stdout, stderr } = spawnSync(await ensureNode(oldestEditorNode), args, { encoding: 'utf8' });
+		assert.match(stdout, /aborted: true/, stderr);
+	});
 });
