@@ -1,3 +1,5 @@
+import { listLocalNeeds } from '../model/dependencies/programs.ts';
+
 /** A program of the cluster, whether a probe, a host, a pod or a log shows it. */
 export interface Component {
 	readonly program: string;
@@ -7,15 +9,9 @@ export interface Component {
 	readonly needsReason?: true;
 }
 
-/** The programs without which another one does not respond. A client is in no list, so it explains no server. */
-const dependencies: Readonly<Record<string, readonly string[]>> = {
-	'kube-apiserver': ['etcd'],
-	kubelet: ['containerd', 'crio', 'cri-dockerd'],
-};
-
 /** Whether a fault of `broken` is a reason why `missed` does not work. On a known node, only a fault on that node is. */
 export function accountsFor(broken: Component, missed: Component): boolean {
-	const isNeeded = broken.program === missed.program || dependencies[missed.program]?.includes(broken.program) === true;
+	const isNeeded = broken.program === missed.program || listLocalNeeds(missed.program).includes(broken.program);
 	return isNeeded && (missed.node === undefined || missed.node === broken.node);
 }
 

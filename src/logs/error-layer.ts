@@ -1,3 +1,4 @@
+import { findLayer } from '../model/dependencies/programs.ts';
 import type { Layer } from '../model/layer.ts';
 import type { ErrorChain } from './error-chain.ts';
 
@@ -15,19 +16,6 @@ const addedApi = /webhook|APIService|OpenAPI|metrics\.k8s\.io|\*v1\.PartialObjec
 
 /** Whichever pod meets these, the others will, too. */
 const ofHost = /^(?:no-space|io-error|too-many-files|clock)$/;
-
-const programLayers: Readonly<Record<string, Layer>> = {
-	containerd: 'runtime',
-	crio: 'runtime',
-	'cri-dockerd': 'runtime',
-	dockerd: 'runtime',
-	kubelet: 'kubelet',
-	etcd: 'etcd',
-	'kube-apiserver': 'api-server',
-	'kube-controller-manager': 'controllers',
-	'kube-scheduler': 'controllers',
-	capi: 'controllers',
-};
 
 export function isAboutControlPlanePod(text: string): boolean {
 	return controlPlanePod.test(text);
@@ -64,5 +52,5 @@ function findSubjectLayer(text: string): Layer | undefined {
 
 /** The layer of an error whose meaning is not known: that of its subject, or else of its program. */
 export function findErrorLayer(text: string, program: string | undefined): Layer {
-	return findSubjectLayer(text) ?? programLayers[program ?? ''] ?? 'setup';
+	return findSubjectLayer(text) ?? findLayer(program ?? '') ?? 'setup';
 }

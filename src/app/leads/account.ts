@@ -1,5 +1,6 @@
 import type { Explained } from '../../engine/explain.ts';
 import { explainsAlarm } from '../../kubernetes/analysis/node-symptoms.ts';
+import { callsKubelets, dependsOn } from '../../model/dependencies/programs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { layerHeight } from '../../model/layer.ts';
@@ -24,7 +25,7 @@ export function listOpenAnomalies(facts: Partial<Facts>, shown: Explained, sourc
 	const isServerLost = failures.some(({ check }) => check === 'host/endpoint-unreachable');
 	const isExplained = (anomaly: Anomaly): boolean =>
 		(isServerLost && anomaly.isSymptom === true) ||
-		broken.some(part => dependsOn(anomaly, part) && !isLater(part, anomaly)) ||
+		broken.some(part => followsFrom(anomaly, part) && !isLater(part, anomaly)) ||
 		all.some(finding => reports(finding, anomaly));
 	const rank = ({ layer, isSymptom }: Anomaly): number => 2 * layerHeight(layer) + (isSymptom ? 1 : 0);
 	return anomalies.filter(each => !isExplained(each)).sort((a, b) => rank(a) - rank(b));
@@ -39,21 +40,14 @@ function listFailingServices({ state, kubernetes, causes }: Explained): Part[] {
 	return kubernetes?.isReady === false ? [{ component: 'kube-apiserver', layer: 'api-server' }] : [];
 }
 
-/** The table of dependencies. A client explains no server, but the control plane also calls the kubelets. */
-function dependsOn({ component, node, layer }: Anomaly, part: Part): boolean {
+/** Every program runs on the layers below etcd, so a fault there explains all errors of its node. */
+function followsFrom({ component, node }: Anomaly, part: Part): boolean {
 	const isThere = part.node === undefined || part.node === node;
-	switch (part.layer) {
-		case 'etcd':
-			return layer !== 'runtime';
-		case 'api-server':
-			return layer !== 'runtime' && layer !== 'etcd';
-		case 'host':
-		case 'runtime':
-		case 'kubelet':
-			return isThere || layer === 'api-server' || component === 'kube-controller-manager';
-		default:
-			return isThere && component === part.component;
+	if (part.layer === 'etcd' || part.layer === 'api-server') {
+		return dependsOn(component, part.component);
 	}
+	const isOfNode = layerHeight(part.layer) <= layerHeight('kubelet');
+	return isOfNode ? isThere || callsKubelets(component) : isThere && component === part.component;
 }
 
 function isLater({ since = 0 }: Part, { first = Infinity }: Anomaly): boolean {

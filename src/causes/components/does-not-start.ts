@@ -16,6 +16,7 @@ import { findStartFailure } from '../../logs/start-failure.ts';
 import { manual, type ManualStep, type Step } from '../../model/action.ts';
 import type { Impact } from '../../model/cause.ts';
 import type { CheckId } from '../../model/check-ids.ts';
+import { listLocalDependents } from '../../model/dependencies/programs.ts';
 import type { FileError } from '../../model/derived-facts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -157,7 +158,7 @@ const ofApiServer: readonly CheckId[] = [
 function followsFromFile(finding: Finding, { component, node, endpoints }: StoppedComponent): boolean {
 	const { check, subject } = finding;
 	const isEtcd = component === 'etcd';
-	const stopped = isEtcd ? ['etcd', 'kube-apiserver'] : [component];
+	const stopped = listLocalDependents(component);
 	if (subject.kind === 'object' && subject.kindName === 'Pod') {
 		const isSymptom = nodeSymptoms.includes(check) || check === 'kubernetes/static-pod-file-differs';
 		return isSymptom && stopped.some(each => subject.name === `${each}-${node}`);

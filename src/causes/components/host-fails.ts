@@ -23,6 +23,7 @@ import {
 import { addInterruptedMember } from '../../host/reasons/interrupted-member.ts';
 import { joinSteps, listOtherPlaces, listSameFlags } from '../../host/reasons/join-steps.ts';
 import { findUncertifiedNodes } from '../../host/connections/closed.ts';
+import { isOnlyClient } from '../../model/dependencies/programs.ts';
 import { discardsData } from '../../procedures/intent.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../../kubernetes/analysis/dependents.ts';
 import {
@@ -329,7 +330,7 @@ function followsFrom(
 	// The scheduler and the controller manager take nothing else of their node with them.
 	if (
 		components.length > 0 &&
-		components.every(({ component }) => leaseHolders.includes(component)) &&
+		components.every(({ component }) => isOnlyClient(component)) &&
 		!explains.includes(check)
 	) {
 		const pods = components.map(({ component }) => `${component}-${machine.state.nodeName ?? machine.name}`);

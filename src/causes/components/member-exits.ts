@@ -3,6 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { findingsFrom } from '../../engine/check.ts';
+import { isOnlyClient } from '../../model/dependencies/programs.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
@@ -33,9 +34,6 @@ const ofExit: readonly CheckId[] = ['log/start-refused', 'log/other-errors', 'lo
 
 /** Their last line only sums up the errors before it. */
 const commands = ['kubeadm', 'kubectl', 'etcdctl', 'bootkube'];
-
-/** Neither etcd nor the API server depends on these. */
-const leaves = ['kube-scheduler', 'kube-controller-manager', 'kube-proxy', 'capi', 'kubectl', 'etcdctl'];
 
 /** An unknown program can write many records on one line. */
 const maxForeignLength = 500;
@@ -247,6 +245,6 @@ function isEffect(effect: ReasonInLog, cause: ReasonInLog): boolean {
 		program === 'kube-apiserver' && reason.layer !== 'api-server' && cause.reason.target !== reason.target;
 	return (
 		layerHeight(cause.reason.layer) <= layerHeight(reason.layer) &&
-		(cause.log === log || !(isAbove || leaves.includes(program)))
+		(cause.log === log || !(isAbove || isOnlyClient(program)))
 	);
 }

@@ -1,9 +1,10 @@
 import { hostOf } from '../../base/hosts.ts';
 import { memoize } from '../../base/memoize.ts';
+import { listLocalNeeds, runtimes } from '../../model/dependencies/programs.ts';
 import type { History } from '../../model/history.ts';
 import type { HostComponent, HostState, LocalHealth } from '../../model/host.ts';
 import { listOwnFiles } from './changes.ts';
-import { agentOf, componentIn, isChildOfRke2, isRead, placeIn, runtimes } from './machine.ts';
+import { agentOf, componentIn, isChildOfRke2, isRead, placeIn } from './machine.ts';
 import { findRefusedStatus } from './probe-failure.ts';
 import { readHistory } from './runs.ts';
 
@@ -100,29 +101,29 @@ export function brokenOn(state: HostState): HostComponent[] {
 
 /** The components on the same host whose failure explains that of this one. */
 export function needsOf(one: HostComponent, state: HostState): HostComponent[] {
+	const isUsed = one.component !== 'kube-apiserver' || usesOwnEtcd(one, state);
+	const needed = isUsed ? componentIn(state, ...listLocalNeeds(one.component)) : undefined;
+	const starters = listStarters(one, state);
+	// The lowest first: a kubelet runs only on its runtime, and a pod calls a server only once it runs.
+	return (one.component === 'kubelet' ? [needed, ...starters] : [...starters, needed]).filter(
+		each => each !== undefined,
+	);
+}
+
+/** The components of the host that start this one, or for whose start it waits. */
+function listStarters(one: HostComponent, state: HostState): (HostComponent | undefined)[] {
 	const runtime = componentIn(state, ...runtimes);
 	const kubelet = componentIn(state, 'kubelet');
 	const children = state.components.filter(each => isChildOfRke2(each, state));
-	const needs: (HostComponent | undefined)[] = [];
 	if (one.supervisor === 'static-pod') {
 		// A container runs on without them.
-		needs.push(...(one.process ? [] : [runtime, kubelet && children.includes(kubelet) ? kubelet : agentOf(state)]));
-	} else if (one.component === 'kubelet' || one === runtime) {
-		needs.push(
-			one === runtime ? undefined : runtime,
-			children.includes(one) ? undefined : componentIn(state, 'k3s', 'rke2'),
-		);
-	} else if (one.component === 'rke2' && children.length > 0) {
-		// It is not ready before the programs that it has started are.
-		needs.push(...children, ...(kubelet ? [componentIn(state, 'etcd')] : []));
+		return one.process ? [] : [runtime, kubelet && children.includes(kubelet) ? kubelet : agentOf(state)];
 	}
-	if (one.component === 'kube-apiserver' && usesOwnEtcd(one, state)) {
-		needs.push(componentIn(state, 'etcd'));
+	if (one.component === 'kubelet' || one === runtime) {
+		return children.includes(one) ? [] : [componentIn(state, 'k3s', 'rke2')];
 	}
-	if (['kube-controller-manager', 'kube-scheduler', 'kube-vip'].includes(one.component)) {
-		needs.push(componentIn(state, 'kube-apiserver'));
-	}
-	return needs.filter(each => each !== undefined);
+	// RKE2 is not ready before the programs that it has started are.
+	return one.component === 'rke2' && children.length > 0 ? [...children, kubelet && componentIn(state, 'etcd')] : [];
 }
 
 export function isOwnAddress(host: string, { addresses, names }: HostState): boolean {

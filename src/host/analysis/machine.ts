@@ -1,3 +1,4 @@
+import { findLayer } from '../../model/dependencies/programs.ts';
 import type { Subject } from '../../model/finding.ts';
 import type { HostComponent, HostFile, HostName, HostPart, HostReply, HostState } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
@@ -21,8 +22,6 @@ export function isRead({ unread }: HostState, part: HostPart): boolean {
 export function componentIn({ components }: HostState, ...names: readonly string[]): HostComponent | undefined {
 	return components.find(({ component }) => names.includes(component));
 }
-
-export const runtimes: readonly string[] = ['containerd', 'crio', 'cri-dockerd'];
 
 /** The service that starts the pods. */
 export function agentOf(state: HostState): HostComponent | undefined {
@@ -107,11 +106,7 @@ export function placeOfData(etcd: HostComponent, state: HostState): Place | unde
 }
 
 export function layerOf({ component }: Pick<HostComponent, 'component'>): Layer {
-	const known: Readonly<Record<string, Layer>> = { etcd: 'etcd', 'kube-apiserver': 'api-server' };
-	if (runtimes.includes(component)) {
-		return 'runtime';
-	}
-	return ['kubelet', 'k3s', 'rke2'].includes(component) ? 'kubelet' : (known[component] ?? 'controllers');
+	return findLayer(component) ?? 'controllers';
 }
 
 /** The names and addresses of a host. */

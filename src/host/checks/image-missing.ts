@@ -1,11 +1,12 @@
 import { t } from '../../base/localize.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { quoteLine } from '../../logs/quote-line.ts';
+import { runtimes } from '../../model/dependencies/programs.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { conditionOf } from '../analysis/condition.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { explainLastRun } from '../analysis/last-log.ts';
-import { agentOf, componentIn, placeIn, podsOf, runtimes, type Machine } from '../analysis/machine.ts';
+import { agentOf, componentIn, placeIn, podsOf, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
 import { installationOfHost } from '../../procedures/find-installation.ts';
 

@@ -1,8 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
+import { runtimes } from '../../model/dependencies/programs.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { explainLastRun } from '../analysis/last-log.ts';
-import { componentIn, placeIn, runtimes } from '../analysis/machine.ts';
+import { componentIn, placeIn } from '../analysis/machine.ts';
 import { byHand, readLog } from '../analysis/steps.ts';
 
 /** The time that a runtime may need to create its socket. */

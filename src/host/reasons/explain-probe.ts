@@ -1,11 +1,12 @@
 import { t } from '../../base/localize.ts';
 import type { LogExplanation } from '../../logs/explain.ts';
 import { findMatchingWarning } from '../../logs/start-failure.ts';
+import { runtimes } from '../../model/dependencies/programs.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { refusesProbe } from '../analysis/condition.ts';
 import { locateOn } from '../analysis/locate.ts';
-import { agentOf, componentIn, placeOfFlag, runtimes, type Machine } from '../analysis/machine.ts';
+import { agentOf, componentIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
 import { explainRefusedProbe, findRefusedStatus } from '../analysis/probe-failure.ts';
 import { byHand, startAgain } from '../analysis/steps.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';

@@ -1,8 +1,8 @@
-import { runtimes } from '../../host/analysis/machine.ts';
 import { yamlObjectOf } from '../../host/etcd-setup.ts';
 import { isInUse } from '../../host/state/components.ts';
 import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { containerFlags, controlPlanePods, staticComponents } from '../../kubernetes/analysis/pods.ts';
+import { runtimes } from '../../model/dependencies/programs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { HostComponent, HostFile } from '../../model/host.ts';
 import { conditionOf, fieldOf, isRow, textOf, type Json } from '../../model/kubernetes.ts';

@@ -1,7 +1,7 @@
-import { runtimes } from '../../host/analysis/machine.ts';
 import { componentOf, findPodsOnNode, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { lookUp } from '../../kubernetes/analysis/lookup.ts';
 import { programOfLines } from '../../logs/programs.ts';
+import { runtimes } from '../../model/dependencies/programs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { HostFile } from '../../model/host.ts';
 import { conditionOf, isRow, textOf, type KubeObject } from '../../model/kubernetes.ts';

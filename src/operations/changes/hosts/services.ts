@@ -2,16 +2,10 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { findOutdatedFiles } from '../../../host/analysis/changes.ts';
 import { brokenOn, conditionOf, withDependents } from '../../../host/analysis/condition.ts';
-import {
-	agentOf,
-	componentIn,
-	filesOf,
-	isChildOfRke2,
-	runtimes,
-	type Machine,
-} from '../../../host/analysis/machine.ts';
+import { agentOf, componentIn, filesOf, isChildOfRke2, type Machine } from '../../../host/analysis/machine.ts';
 import { yamlObjectOf } from '../../../host/etcd-setup.ts';
 import type { MachineChange } from '../../../model/changes/machine-change.ts';
+import { runtimes } from '../../../model/dependencies/programs.ts';
 import type { HostComponent, HostState } from '../../../model/host.ts';
 import { nodeNameOf } from '../../../model/rancher.ts';
 import type { NodeService } from './node-action.ts';
