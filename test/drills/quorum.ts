@@ -1,5 +1,5 @@
 import { chmodSync, cpSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { root } from '../../scripts/setup/paths.mjs';
 import { makeTempDir } from '../support/temp-dir.ts';
 
@@ -8,6 +8,11 @@ let command: string | undefined;
 /** The path of `quorum`. It is a copy, because a build must not change a run. */
 export function findQuorum(): string {
 	return (command ??= copyQuorum());
+}
+
+/** The Node.js of that copy, which the hosts of a lab can run too. */
+export function findNode(): string {
+	return join(dirname(findQuorum()), 'node');
 }
 
 function copyQuorum(): string {

@@ -7,6 +7,7 @@ import { nodeExecutor } from '../../src/operations/run/ssh/node-executor.ts';
 import { runbook } from '../../src/operations/runbook.ts';
 import { installCluster } from '../drills/etcd/cluster.ts';
 import { Machines, unusedAddress } from '../drills/machines.ts';
+import { findNode } from '../drills/quorum.ts';
 import { openChanges, until } from '../support/node-changes.ts';
 
 const path = '/etc/default/etcd';
@@ -100,6 +101,18 @@ describe('A change to a host with etcd under systemd', function () {
 		);
 		assert.equal(changing.at(-1).id, `change-${leader}`);
 		await changes.complete(plan);
+	});
+
+	it('is refused if the running member would not start again', async () => {
+		const key = '/etc/etcd/pki/server.key';
+		await first.run(`cp ${key} /run/key; truncate -s 100 ${key}`);
+		try {
+			const run = await changes.diagnose();
+			const edit = await changes.edit(run, first, path, harmless);
+			await assert.rejects(changes.plan(run, [edit]), /etcd on etcd-1 would not start again, because \S+server\.crt/);
+		} finally {
+			await first.run(`cat /run/key >${key}`);
+		}
 	});
 
 	it('is put back if etcd exits, and shows its error', async () => {
@@ -285,7 +298,7 @@ describe('A change to a host with etcd under systemd', function () {
 	it('is made on this node without SSH, and counts the votes from there', async () => {
 		const script = join(import.meta.dirname, '..', 'support', 'edit-this-node.ts');
 		const append = (line: string) =>
-			first.run(`XDG_STATE_HOME=/run/state ${process.execPath} ${script} ${path} ${line} 2>&1 || true`);
+			first.run(`XDG_STATE_HOME=/run/state ${findNode()} ${script} ${path} ${line} 2>&1 || true`);
 		await first.run('systemctl stop ssh');
 		assert.match(await append(fatal('').trim()), /^put-back: .*cannot assign requested address/m);
 		await assertOldState(first);

@@ -14,6 +14,7 @@ import { memberComponents } from '../../../changes/hosts/member-probe.ts';
 import type { NodeService, NodeWork, SavedFile } from '../../../changes/hosts/node-action.ts';
 import { listInterruptions } from '../../../changes/hosts/node-notes.ts';
 import type { HostWork } from '../../../changes/hosts/node-steps.ts';
+import { findRestartObstacle } from '../../../changes/hosts/restart-obstacle.ts';
 import {
 	findEtcdOfApiServer,
 	listBystanders,
@@ -68,7 +69,9 @@ export async function planHostWork(
 	const services = listServices(changes);
 	const review = edits.length > 0 ? await reviewEdits(shell, { host: name, edits }, planning.run) : undefined;
 	const restarts = { services, replacesPods: review?.replacesPods === true };
-	const obstacle = mayStartMember(changes, restarts) ? findStartObstacle(name, planning.run, review?.setup) : undefined;
+	const obstacle =
+		(mayStartMember(changes, restarts) ? findStartObstacle(name, planning.run, review?.setup) : undefined) ??
+		findRestartObstacle(changes, services, review?.setup);
 	if (obstacle !== undefined) {
 		throw new ExpectedError(obstacle);
 	}
