@@ -4,7 +4,7 @@ const named = process.argv.some(argument => /\.test\.ts$/.test(argument));
 module.exports = {
 	extension: ['ts'],
 	...(named ? {} : { spec: 'test/unit/**/*.test.ts' }),
-	require: ['./test/support/compile-cache.ts', './test/support/fail-on-bugs.ts'],
+	require: ['./test/support/compile-cache.ts', './test/support/fail-on-bugs.ts', './test/support/own-state.ts'],
 	reporter: 'dot',
 	timeout: 30_000,
 };

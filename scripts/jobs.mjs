@@ -9,7 +9,7 @@ function mocha(files, style) {
 	return [
 		join(root, 'node_modules', 'mocha', 'bin', 'mocha.js'),
 		...['--no-config', '--extension', 'ts', '--forbid-only', '--timeout', '60000', ...reporter],
-		...['compile-cache.ts', 'fail-on-bugs.ts'].flatMap(name => ['--require', `./test/support/${name}`]),
+		...['compile-cache.ts', 'fail-on-bugs.ts', 'own-state.ts'].flatMap(name => ['--require', `./test/support/${name}`]),
 		...files,
 	];
 }
@@ -17,9 +17,9 @@ function mocha(files, style) {
 /** A folder stands for the test files in it, and with `/**` also for those below it. */
 function listFiles(path) {
 	if (path.endsWith('.test.ts')) return [path];
-	return globSync(`${path}/*.test.ts`, { cwd: root })
-		.map(file => file.replaceAll('\\', '/'))
-		.sort();
+	const files = globSync(`${path}/*.test.ts`, { cwd: root });
+	if (files.length === 0) throw new Error(`${path} has no test files.`);
+	return files.map(file => file.replaceAll('\\', '/')).sort();
 }
 
 /** The pattern for the titles that a suite runs of a file. The labs run tests with any tag. */

@@ -1,11 +1,9 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { ActionStep } from '../../src/model/action.ts';
+import { emptyState } from './own-state.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.js');
-
-/** A missing folder, so that results do not depend on the snapshots of this machine's user. */
-const missingState = join(import.meta.dirname, 'no-state');
 
 /** The fields of the JSON report that tests use. */
 export interface JsonReport {
@@ -77,7 +75,7 @@ export async function diagnose(
 ): Promise<Ran & { readonly report: JsonReport }> {
 	const ran = await quorum(
 		['diagnose', ...args, '--format', 'json'],
-		{ XDG_STATE_HOME: missingState, ...env },
+		{ XDG_STATE_HOME: emptyState(), ...env },
 		launcher,
 	);
 	try {
