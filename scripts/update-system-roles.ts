@@ -1,6 +1,6 @@
 /**
  * Writes the ClusterRoles and bindings of the components of one release into their table: `node scripts/update-system-roles.ts 1.38`.
- * It asks the kube-apiserver of the tests, or the one in the folder KUBEBUILDER_ASSETS, after kubeadm has installed its add-ons.
+ * It also writes the roles with which kubeadm lets nodes join. It asks the kube-apiserver of the tests, or the one in the folder KUBEBUILDER_ASSETS, after kubeadm has installed its add-ons.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ interface Row {
 }
 
 interface Listed {
-	readonly metadata: { readonly name: string; readonly labels?: Record<string, string> };
+	readonly metadata: { readonly name: string; readonly namespace?: string; readonly labels?: Record<string, string> };
 	readonly rules?: readonly object[];
 	readonly roleRef?: { readonly name: string };
 	readonly subjects?: readonly { readonly kind: string; readonly name: string }[];
@@ -43,13 +43,34 @@ async function installAddOns(server: KubeApiServer): Promise<string> {
 	];
 	const config = join(server.dir, 'kubeadm.yaml');
 	writeFileSync(config, documents.map(each => JSON.stringify(each)).join('\n---\n'));
-	await run(file, ['init', 'phase', 'addon', 'all', `--config=${config}`, `--kubeconfig=${server.kubeconfig()}`]);
+	const metadata = { name: 'cp-1', labels: { 'kubernetes.io/hostname': 'cp-1' } };
+	await server.request('POST', '/api/v1/nodes', { metadata });
+	for (const phase of [['addon', 'all'], ['upload-config', 'all'], ['bootstrap-token']]) {
+		await run(file, ['init', 'phase', ...phase, `--config=${config}`, `--kubeconfig=${server.kubeconfig()}`]);
+	}
 	return version;
 }
 
 async function list(server: KubeApiServer, resource: string): Promise<Listed[]> {
 	const { body } = await server.request('GET', `/apis/rbac.authorization.k8s.io/v1/${resource}`);
 	return JSON.parse(body).items;
+}
+
+/** Those of kube-proxy and of the administrator have their own causes. */
+async function listRolesOfKubeadm(server: KubeApiServer): Promise<object[]> {
+	const lists = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'].map(async kind =>
+		(await list(server, `${kind.toLowerCase()}s`))
+			.filter(({ metadata: { name } }) => /^kubeadm:(?!node-proxier|cluster-admins|apiserver-)/.test(name))
+			.map(({ metadata: { namespace, name }, rules, roleRef, subjects }) => {
+				return { kind, namespace, name, rules, role: roleRef?.name, subjects };
+			}),
+	);
+	return (await Promise.all(lists)).flat();
+}
+
+async function writeTable(name: string, table: object): Promise<void> {
+	const file = join(folder, name);
+	writeFileSync(file, await format(JSON.stringify(table), { ...(await resolveConfig(file)), filepath: file }));
 }
 
 function withRelease(before: readonly Row[], found: readonly object[]): Row[] {
@@ -62,8 +83,8 @@ function withRelease(before: readonly Row[], found: readonly object[]): Row[] {
 	});
 }
 
-const path = join(root, 'src', 'kubernetes', 'analysis', 'roles', 'system-roles.json');
-const table = JSON.parse(readFileSync(path, 'utf8')) as {
+const folder = join(root, 'src', 'kubernetes', 'analysis', 'roles');
+const table = JSON.parse(readFileSync(join(folder, 'system-roles.json'), 'utf8')) as {
 	readonly origins: Record<string, string>;
 	readonly bindings: readonly Row[];
 	readonly rules: readonly Row[];
@@ -86,7 +107,8 @@ try {
 		bindings: withRelease(table.bindings, bindings),
 		rules: withRelease(table.rules, rules),
 	};
-	writeFileSync(path, await format(JSON.stringify(updated), { ...(await resolveConfig(path)), filepath: path }));
+	await writeTable('system-roles.json', updated);
+	await writeTable('kubeadm-roles.json', await listRolesOfKubeadm(server));
 	console.log(`${version}: ${bindings.length} bindings, ${rules.length} rules.`);
 } finally {
 	await server.close();

@@ -13,6 +13,7 @@ import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { DiagnoseOptions, Host, Run } from './diagnosis.ts';
 import { judgeAsked, judgeLive } from './judge.ts';
 import { followUp } from './nodes/follow-up.ts';
+import { factsOfChanges } from './states/state-source.ts';
 import { trackProgress } from './track-progress.ts';
 
 /** Queries a cluster and judges the answers. Throws `ExpectedError` if it could not start. */
@@ -116,13 +117,13 @@ async function showProved(judged: Promise<Run>, host: Host): Promise<void> {
 	}
 }
 
-/** Facts that causes also use, or, if only some checks were chosen, those that show the installation for the steps. */
+/** Facts that causes and the search for changes also use, or, if only some checks were chosen, those that show the installation for the steps. */
 async function factsOfCauses(asking: readonly Check[], probes: Partial<Probes>): Promise<FactName[]> {
 	const isWhole = checks.every(check => asking.includes(check));
 	const all = probes.pods ? (await import('./checks-for.ts')).allCauses : causes;
 	const names = all.flatMap(({ needs, uses = [] }) => [...needs, ...uses]);
 	const ofInstallation: FactName[] = probes.pods ? [] : ['certificates', 'ownCertificates'];
-	return (isWhole ? names : ofInstallation).filter(name => probes[name]);
+	return (isWhole ? [...names, ...factsOfChanges] : ofInstallation).filter(name => probes[name]);
 }
 
 /** Data is only hashed if the check `etcd/data-differs` is enabled. */

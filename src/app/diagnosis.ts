@@ -2,8 +2,11 @@ import type { Check, CheckSettings } from '../engine/check.ts';
 import type { Collected } from '../engine/collect.ts';
 import type { Report } from '../engine/report.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
+import type { SuspectChange } from '../model/states/suspect-change.ts';
 import type { KeptRun } from '../report/kept-run.ts';
 import type { CommandAccess } from './command-writer.ts';
+import type { StateOptions } from './states/earlier-state.ts';
+import type { TakenState } from './states/take-state.ts';
 
 export interface DiagnoseOptions {
 	/** Time limit per member in milliseconds, without the metrics window. */
@@ -13,8 +16,10 @@ export interface DiagnoseOptions {
 	readonly settings: CheckSettings;
 	/** IDs of the checks to run; empty for all. */
 	readonly only: readonly string[];
-	/** Number of runs to keep per cluster on this machine. Without it, nothing is stored. */
+	/** Number of runs to keep per cluster on this machine. Without it, only states are kept, and with 0, nothing is. */
 	readonly keepRuns?: number;
+	/** Without it, a run takes no state, and knows no earlier one. */
+	readonly states?: StateOptions | undefined;
 	/** Space quota of the members that report none. */
 	readonly quotaBytes?: number | undefined;
 	/** Also read the logs of healthy etcd pods. */
@@ -47,7 +52,11 @@ export interface Run {
 	/** Those that apply to the facts. */
 	readonly checks?: readonly Check[];
 	/** How it was judged, to judge newer facts alike. */
-	readonly options?: Pick<DiagnoseOptions, 'access' | 'ownFiles' | 'only' | 'quotaBytes'>;
+	readonly options?: Pick<DiagnoseOptions, 'access' | 'ownFiles' | 'only' | 'quotaBytes' | 'states'>;
 	/** Stored runs of the same cluster, oldest first. */
 	readonly earlier?: readonly KeptRun[];
+	/** What people have set in the cluster now. */
+	readonly state?: TakenState;
+	/** The changes among the leads that a comparison has shown, the most suspect first. */
+	readonly changes?: readonly SuspectChange[];
 }

@@ -23,6 +23,8 @@ import { memberSource } from './leads/sources/members.ts';
 import type { FilesOfHosts } from './nodes/files-of-hosts.ts';
 import { chooseEtcdRules, hasKubernetes, type ChooseRules } from './rules.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
+import { addingChanges } from './states/add-changes.ts';
+import { compareWithEarlier } from './states/earlier-state.ts';
 import { isDataUncompared, listUnreadSources } from './unread-sources.ts';
 
 /** The source of the facts, with its remarks about the run. */
@@ -31,7 +33,7 @@ export interface Judged extends Pick<Connection, 'name' | 'skipVerify'> {
 	/** Another program wrote them down at some time, so they do not show who has the data now. */
 	readonly isSaved?: true;
 }
-export type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes'>;
+export type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes' | 'states'>;
 
 /** `judgeAsked` with the earlier runs of the same cluster on this machine. */
 export async function judgeLive(
@@ -75,7 +77,9 @@ export async function judgeWithoutSecrets(
 	const chooseRules = isOnlyEtcd ? chooseEtcdRules : (await import('./checks-for.ts')).chooseRules;
 	const hostFiles = hosts && (await import('./nodes/files-of-hosts.ts')).parseFilesOfHosts(hosts);
 	const leadSources = isOnlyEtcd ? [memberSource] : (await import('./leads/sources/index.ts')).leadSources;
-	return finish(judging(collected, source, options, takenAt, { chooseRules, hostFiles, leadSources }), signal, 1);
+	const loaded = { chooseRules, hostFiles, leadSources };
+	const run = await finish(judging(collected, source, options, takenAt, loaded), signal, 1);
+	return options.states ? compareWithEarlier(run, options.states, leadSources, signal) : run;
 }
 
 interface Loaded {
@@ -93,7 +97,7 @@ export function* judging(
 	takenAt: number,
 	{ chooseRules, hostFiles, leadSources = [memberSource] }: Loaded,
 ): Generator<void, Run> {
-	const { settings, only, access, ownFiles, quotaBytes } = options;
+	const { settings, only, access, ownFiles, quotaBytes, states } = options;
 	const quota = withGivenQuota(given.facts, quotaBytes);
 	const facts =
 		ownFiles && quota.facts.manifests ? { ...quota.facts, manifests: ownFiles.specs(quota.facts) } : quota.facts;
@@ -139,8 +143,9 @@ export function* judging(
 		...(!isSaved && isDataUncompared(facts, checks, settings) && { isDataUncompared: true }),
 		...(planOptions && { planOptions }),
 	});
-	const judgedWith = { only, ownFiles, quotaBytes, ...(access && { access }) };
-	return { collected, report: hostFiles?.place(report) ?? report, checks, options: judgedWith };
+	const judgedWith = { only, ownFiles, quotaBytes, states, ...(access && { access }) };
+	const run = { collected, report: hostFiles?.place(report) ?? report, checks, options: judgedWith };
+	return yield* addingChanges(run, leadSources);
 }
 
 function joinErrors(all: readonly FileErrors[]): FileErrors {

@@ -6,8 +6,10 @@ import { render } from '../app/render.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { diagnose, type SourceRun } from '../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../app/sources/source.ts';
+import type { Baseline } from '../app/states/earlier-state.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { memoize } from '../base/memoize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import type { Report } from '../engine/report.ts';
 import { toEarlyText } from '../report/text.ts';
@@ -15,7 +17,7 @@ import { chooseSource, type ChosenSource } from './choose-source.ts';
 import { exitOfDiagnosis } from './exit-code.ts';
 import { withFlags, type Flags } from './flags.ts';
 import { userOfTerminal } from './kubernetes-flags.ts';
-import { fixCommandFor } from './operations/fix-hint.ts';
+import { fixCommandFor, putBackCommandFor } from './operations/fix-hint.ts';
 import { notify, print } from './print.ts';
 import { version } from './product.ts';
 import { readOptions, readSource } from './sources.ts';
@@ -52,6 +54,7 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 		details: flags.details ?? false,
 		shownEarly: isOneScreen ? early : undefined,
 		fixCommand: fixCommandFor(source),
+		putBackCommand: putBackCommandFor(source, run),
 	};
 	await print(render(run, flags.format, version, look), flags.output);
 	await keep(run, flags);
@@ -68,11 +71,20 @@ export async function runOnce(chosen: ChosenSource, host: Host, source?: Diagnos
 	const place = async <R extends Run>(run: R): Promise<R> => (files ? { ...run, report: await files.place(run) } : run);
 	const { showEarly: show } = host;
 	const showEarly = show && (async (run: Run) => show(await place(run)));
-	const options = { ...readOptions(chosen), files };
+	const options = { ...readOptions(chosen), files, baseline: await openBaseline(chosen, host) };
 	return place(
 		await diagnose(source ?? (await readSource(chosen)), options, { ...host, ...userOfTerminal, showEarly }),
 	);
 }
+
+/** Read once, also if a command diagnoses again and again. */
+const openBaseline = memoize(async ({ flags }: ChosenSource, host: Host): Promise<Baseline | undefined> => {
+	if (flags.baseline === undefined) {
+		return undefined;
+	}
+	const { readBaseline } = await import('../app/states/baseline.ts');
+	return readBaseline(flags.baseline, host, flags.encryptionProviderConfig);
+});
 
 async function keep(run: ReadRun, { record: path, anonymize = false }: Flags): Promise<void> {
 	if (path !== undefined) {

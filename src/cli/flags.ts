@@ -53,7 +53,7 @@ export interface Flags extends EtcdctlFlags {
 	readonly output?: string;
 	readonly record?: string;
 	readonly anonymize?: boolean;
-	/** Missing in commands that do not store runs. */
+	readonly baseline?: string;
 	readonly keepRuns?: number;
 	readonly failOn: Severity | 'never';
 	/** Only for `collect`: further logs to read. */
@@ -101,15 +101,7 @@ export function withFlags(command: Command): Command {
 		.option('-o, --output <file>', t('write the report to a file'))
 		.option('--record <file>', t('save the collected data, redacted, to a recording for --replay'))
 		.option('--anonymize', t('also remove names and addresses from the recording'))
-		.addOption(
-			new Option(
-				'--keep-runs <number>',
-				t('store the results of this many runs per cluster on this machine, so that later reports show what is new'),
-			)
-				.env('QUORUM_KEEP_RUNS')
-				.argParser(wholeNumber)
-				.default(0),
-		)
+		.addOption(baselineOption())
 		.addOption(
 			new Option('--fail-on <severity>', t('exit with code 1 if there are problems of this severity or higher'))
 				.choices(['error', 'warning', 'never'])
@@ -117,9 +109,24 @@ export function withFlags(command: Command): Command {
 		);
 }
 
+export function baselineOption(): Option {
+	return new Option(
+		'--baseline <file>',
+		t('show what has changed since this recording, support bundle or snapshot of etcd'),
+	);
+}
+
+export function keepRunsOption(): Option {
+	const description = t(
+		'also store the results of this many runs per cluster, so that later reports show what is new; 0 stores nothing, not even the states that show what has changed',
+	);
+	return new Option('--keep-runs <number>', description).env('QUORUM_KEEP_RUNS').argParser(wholeNumber);
+}
+
 /** Adds the options that select a live cluster and configure its diagnosis. */
 export function withDiagnosisFlags(command: Command): Command {
 	return withEtcdctlFlags(withOwnConnectionFlags(command), true)
+		.addOption(keepRunsOption())
 		.option(
 			'--metrics-endpoints <urls>',
 			t('comma-separated URLs at which the members serve metrics, if their client URLs do not'),

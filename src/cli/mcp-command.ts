@@ -64,6 +64,7 @@ const defaults: Flags = {
 	check: [],
 	format: 'json',
 	failOn: 'never',
+	...(process.env['QUORUM_KEEP_RUNS'] === '0' && { keepRuns: 0 }),
 };
 
 function typedFlags({ endpoints, recording, ...others }: DiagnosisTarget): Partial<Flags> {

@@ -37,15 +37,7 @@ export * from './report.ts';
 
 /** The parts of a report that describe the run and the cluster. */
 type Described =
-	| 'takenAt'
-	| 'state'
-	| 'kubernetes'
-	| 'hostSummary'
-	| 'unreadSources'
-	| 'isDataUncompared'
-	| 'changes'
-	| 'votes'
-	| 'planOptions';
+	'takenAt' | 'state' | 'kubernetes' | 'hostSummary' | 'unreadSources' | 'isDataUncompared' | 'votes' | 'planOptions';
 
 export interface About extends Pick<Report, Described> {
 	readonly name: string;

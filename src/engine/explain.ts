@@ -3,7 +3,6 @@ import { findingKey, severities, type Finding, type Severity } from '../model/fi
 import { layerHeight } from '../model/layer.ts';
 import type { UnreadSource } from './report-shape.ts';
 import { byWeight, findingsOf, hasUnreadFiles, type Report } from './report.ts';
-import { t } from '../base/localize.ts';
 import type { ActionStep } from '../model/action.ts';
 import { actionText } from './action-text.ts';
 import { isOfApplications } from './applications.ts';
@@ -50,10 +49,7 @@ const weights: Readonly<Record<Severity, number>> = { error: 100, warning: 10, i
 /** Picks the fewest causes that explain the findings. Pure, and fast enough to call wherever they are shown. */
 export function explain(report: Report): Explained {
 	const findings = findingsOf(report);
-	const picked = withChanges(
-		byUrgency(pickCauses(report.causes ?? [], findings), report.state),
-		report.leads?.some(({ kind }) => kind === 'change') ? [] : report.changes,
-	);
+	const picked = byUrgency(pickCauses(report.causes ?? [], findings), report.state);
 	const causes = orderActions(picked, report.votes ?? []).map(each => ({ ...each, action: actionText(each.steps) }));
 	const explained = new Set(causes.flatMap(each => each.findings));
 	const groups = groupsOf(findings.filter(finding => !explained.has(finding))).sort(byReach);
@@ -119,17 +115,6 @@ function rootsFirst(causes: readonly ExplainedCause[]): ExplainedCause[] {
 
 function isOnHost({ effect, impact, layer }: FoundCause): boolean {
 	return effect !== undefined && impact !== 'workloads' && layer !== 'workloads';
-}
-
-/** Adds the latest changes to the evidence of the first cause. */
-function withChanges([first, ...others]: ExplainedCause[], changes: readonly string[] = []): ExplainedCause[] {
-	if (!first) {
-		return [];
-	}
-	// They are changes of the control plane.
-	const latest = first.impact === 'workloads' ? '' : changes.slice(0, 3).join(', ');
-	const evidence = latest === '' ? first.evidence : [...first.evidence, t('Recent changes: {0}.', latest)];
-	return [{ ...first, evidence }, ...others];
 }
 
 function pickCauses(found: readonly FoundCause[], findings: readonly Finding[]): ExplainedCause[] {

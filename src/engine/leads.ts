@@ -17,7 +17,8 @@ export interface LeadFinder {
 	findLeads(findings: readonly Finding[]): Lead[];
 	/** Only the settings in which the broken nodes differ from the others. */
 	compareWithPeers(findings: readonly Finding[]): Lead[];
-	listChanges(findings: readonly Finding[]): string[];
+	/** Only the changes shortly before a fault whose cause is known. */
+	listChanges(findings: readonly Finding[]): Lead[];
 	/** The difference that the evidence of a cause points to. */
 	findSuspect(cause: ExplainedCause): Suspect | undefined;
 	/** The errors that go on, and that nothing in the report accounts for. */
@@ -40,6 +41,10 @@ const failures: readonly CheckId[] = [
 	'kubernetes/pods-not-created',
 	'kubernetes/pods-not-scheduled',
 ];
+
+export function isFailure({ check }: Finding): boolean {
+	return failures.some(each => each === check);
+}
 
 /** Adds what the causes leave open. */
 export function completeReport(
@@ -68,20 +73,20 @@ function findHints(
 	standing: readonly Candidate[],
 	checks: readonly Check[],
 	finder: LeadFinder,
-): Pick<Report, 'leads' | 'changes'> {
+): Pick<Report, 'leads'> {
 	const quotes = (report.causes ?? []).filter((_, index) => standing[index]?.proposed.isQuote);
 	const open = findOpenFindings(shown, checks, quotes);
 	if (open) {
 		const leads = finder.findLeads(open);
 		return leads.length > 0 ? { leads } : {};
 	}
-	const explained = standing.filter(({ proposed }) => proposed.impact !== 'workloads').flatMap(each => each.findings);
+	const explained = standing.flatMap(each => each.findings);
 	const unlocated = standing.filter(isUnlocated).flatMap(each => each.findings);
-	const leads = unlocated.length > 0 ? finder.compareWithPeers(unlocated) : [];
-	return {
-		...(explained.length > 0 && { changes: finder.listChanges(explained) }),
-		...(leads.length > 0 && { leads }),
-	};
+	const leads = [
+		...(unlocated.length > 0 ? finder.compareWithPeers(unlocated) : []),
+		...(explained.length > 0 ? finder.listChanges(explained) : []),
+	];
+	return leads.length > 0 ? { leads } : {};
 }
 
 /** A host shows what fails, but not the setting that makes it fail. */
@@ -103,9 +108,9 @@ function findOpenFindings(
 		quotes.some(({ explains }) => explains === each.explains) ||
 		(each.isFallback && !(each.impact === 'load' && canWait(each, explained)));
 	const canFollow = new Set<string>(checks.flatMap(({ id, symptomOf }) => (symptomOf ? [id] : [])));
-	const isSymptom = ({ check, severity, subject }: Finding): boolean =>
-		failures.some(each => each === check) ||
-		(severity === 'error' && (subject.kind === 'cluster' || canFollow.has(check)));
+	const isSymptom = (finding: Finding): boolean =>
+		isFailure(finding) ||
+		(finding.severity === 'error' && (finding.subject.kind === 'cluster' || canFollow.has(finding.check)));
 	const symptoms = explained.risks.flatMap(({ findings }) => findings).filter(isSymptom);
 	const isBroken = symptoms.length > 0 || isFailing(status);
 	const isOfCluster = isFailing(status) || !symptoms.every(isAboutApplication);

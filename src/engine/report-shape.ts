@@ -69,9 +69,9 @@ export const reportShape = v.object({
 	isDataUncompared: v.exactOptional(v.literal(true)),
 	/** Options that connect the `quorum` commands in remedies to this cluster. */
 	planOptions: v.exactOptional(text),
-	/** What changed shortly before the findings of the causes began, the most telling first. */
+	/** Only earlier releases could store it. */
 	changes: v.exactOptional(texts),
-	/** Only if something is broken, and no cause gives the reason. */
+	/** What changed, if something is broken or a baseline was given. The other leads only if no cause gives the reason. */
 	leads: v.exactOptional(v.array(leadShape)),
 	/** Errors that go on in logs, and that no cause, finding or lead accounts for. */
 	anomalies: v.exactOptional(leadShape),

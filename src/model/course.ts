@@ -1,5 +1,6 @@
 import type { ActionStep } from './action.ts';
 import type { FoundCause } from './cause.ts';
+import type { StateGroup } from './states/kept-state.ts';
 
 /** When something happened, in milliseconds since 1970. */
 export interface Moment {
@@ -15,10 +16,17 @@ export interface Period {
 
 /** Something that happened to a cluster. `fault`: a cause that does not stop the cluster. `gap`: it was not watched. */
 export interface TimelineEntry extends Moment {
-	readonly kind: 'outage' | 'fault' | 'restart' | 'election' | 'alarm' | 'plan' | 'gap';
+	readonly kind: 'outage' | 'fault' | 'restart' | 'election' | 'alarm' | 'plan' | 'change' | 'gap';
 	readonly text: string;
 	/** Missing while it lasts, and for what has no duration. */
 	readonly end?: Moment | undefined;
+}
+
+export interface ChangeEntry extends TimelineEntry {
+	/** Equal for the same change from a poll and from a comparison with a stored state. */
+	readonly id: string;
+	/** The `subjectKey` of the object, if it was deleted. */
+	readonly deleted?: string | undefined;
 }
 
 /** A plan as its journal shows it. */
@@ -46,7 +54,7 @@ export interface WatchedStep {
 	readonly note?: string | undefined;
 }
 
-export interface TroubleCause extends Pick<FoundCause, 'cause' | 'because' | 'impact' | 'certainty'> {
+export interface TroubleCause extends Pick<FoundCause, 'cause' | 'because' | 'evidence' | 'impact' | 'certainty'> {
 	/** Its words in the timeline. */
 	readonly text: string;
 	/** How the timeline shows it. Not at all if it is load, which comes and goes too often. */
@@ -126,6 +134,8 @@ export interface CourseMemory {
 	readonly judgedAt: ReadonlyMap<string, number>;
 	/** By name. */
 	readonly processes: ReadonlyMap<string, ProcessMemory>;
+	/** The last reading of each group, by its name. */
+	readonly groups: ReadonlyMap<string, StateGroup>;
 	readonly leader: Seen<Leader> | undefined;
 	readonly alarms: Seen<readonly string[]> | undefined;
 	readonly workedAt: Readonly<Partial<Record<Outage['failed'][number], number>>>;
@@ -142,6 +152,8 @@ export interface Course {
 	/** What has ended or has no duration, oldest first. */
 	readonly timeline: readonly TimelineEntry[];
 	readonly plans: readonly PlanRun[];
+	/** What people have changed, oldest first. */
+	readonly changes: readonly ChangeEntry[];
 	readonly troubles: readonly Trouble[];
 	/** Those of the last minutes, newest first. */
 	readonly resolved: readonly ResolvedTrouble[];

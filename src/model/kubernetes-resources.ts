@@ -20,6 +20,7 @@ const rbac = { group: 'rbac.authorization.k8s.io', versions: ['v1'] } as const;
 const devices = { group: 'resource.k8s.io', versions: ['v1', 'v1beta2', 'v1beta1'] } as const;
 const gateway = { group: 'gateway.networking.k8s.io', versions: ['v1', 'v1beta1'] } as const;
 const admission = { group: 'admissionregistration.k8s.io', versions: ['v1'] } as const;
+const flowControl = { group: 'flowcontrol.apiserver.k8s.io', versions: ['v1', 'v1beta3'] } as const;
 const clusterApi = { group: 'cluster.x-k8s.io', versions: ['v1beta2', 'v1beta1'] } as const;
 const kubeadmApi = ['v1beta2', 'v1beta1'] as const;
 const byoh = { group: 'infrastructure.cluster.x-k8s.io', versions: ['v1beta1'] } as const;
@@ -37,6 +38,7 @@ export const kubernetesResources = {
 	persistentVolumes: { ...core, plural: 'persistentvolumes', namespaced: false },
 	persistentVolumeClaims: { ...core, plural: 'persistentvolumeclaims', namespaced: true },
 	resourceQuotas: { ...core, plural: 'resourcequotas', namespaced: true },
+	limitRanges: { ...core, plural: 'limitranges', namespaced: true },
 	configMaps: {
 		...core,
 		plural: 'configmaps',
@@ -52,6 +54,7 @@ export const kubernetesResources = {
 	deployments: { ...apps, plural: 'deployments', namespaced: true },
 	daemonSets: { ...apps, plural: 'daemonsets', namespaced: true },
 	statefulSets: { ...apps, plural: 'statefulsets', namespaced: true },
+	controllerRevisions: { ...apps, plural: 'controllerrevisions', namespaced: true },
 	replicaSets: { ...apps, plural: 'replicasets', namespaced: true },
 	jobs: { ...batch, plural: 'jobs', namespaced: true },
 	cronJobs: { ...batch, plural: 'cronjobs', namespaced: true },
@@ -89,6 +92,8 @@ export const kubernetesResources = {
 		plural: 'customresourcedefinitions',
 		namespaced: false,
 	},
+	flowSchemas: { ...flowControl, plural: 'flowschemas', namespaced: false },
+	priorityLevels: { ...flowControl, plural: 'prioritylevelconfigurations', namespaced: false },
 	runtimeClasses: { group: 'node.k8s.io', versions: ['v1'], plural: 'runtimeclasses', namespaced: false },
 	priorityClasses: { group: 'scheduling.k8s.io', versions: ['v1'], plural: 'priorityclasses', namespaced: false },
 	resourceClaims: { ...devices, plural: 'resourceclaims', namespaced: true },

@@ -4,7 +4,7 @@ import { decideUrgency } from '../engine/urgency.ts';
 import { identifyFault } from './fault-ids.ts';
 import type { Finding, Subject } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
-import type { Lead } from '../model/shapes/lead-shape.ts';
+import type { Lead, LeadItem } from '../model/shapes/lead-shape.ts';
 import { summarize } from './headline.ts';
 import { roleFor } from './minimal-role.ts';
 import { objectKey } from '../model/subject.ts';
@@ -71,7 +71,12 @@ function causeOf(each: ExplainedCause, report: Report): Record<string, unknown> 
 }
 
 function formatLead({ items, ...lead }: Lead): Record<string, unknown> {
-	return { ...lead, items: items.map(item => ({ ...item, ...(item.at !== undefined && { at: timeOf(item.at) }) })) };
+	const formatItem = (item: LeadItem) => ({
+		...item,
+		...(item.at !== undefined && { at: timeOf(item.at) }),
+		...(item.since !== undefined && { since: timeOf(item.since) }),
+	});
+	return { ...lead, items: items.map(formatItem) };
 }
 
 function briefly({ check, message, subject }: Finding, report: Report): Record<string, unknown> {

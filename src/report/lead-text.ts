@@ -32,25 +32,52 @@ export function withoutQuotedLeads(report: Report, { causes }: Explained): Repor
 	return { ...report, leads };
 }
 
-export function leadLines({ leads }: Report, details = false): string[] {
-	const lines = (leads ?? []).flatMap(lead => {
-		const shown = details ? lead.items : lead.items.slice(0, maxLeadItems);
-		const more = lead.total - shown.length;
-		return [
-			`  ${leadTitle(lead)}`,
-			...shown.flatMap(item => {
-				const place = findPlace(item);
-				return [...wrapped(`  - ${item.text}`, '    '), ...(place === undefined ? [] : [`    ${place}`])];
-			}),
-			...(more > 0 ? [`    ${details ? t('{0} more', more) : t('{0} more. Use --details to list them.', more)}`] : []),
-		];
-	});
+/** What changed has a section of its own: it is also shown beside a cause, and on request. */
+export function splitLeads({ leads = [] }: Report): {
+	readonly others: readonly Lead[];
+	readonly changed: Lead | undefined;
+} {
+	return {
+		others: leads.filter(({ kind }) => kind !== 'change'),
+		changed: leads.find(({ kind }) => kind === 'change'),
+	};
+}
+
+export function leadLines(report: Report, details = false): string[] {
+	const lines = splitLeads(report).others.flatMap(lead => [`  ${leadTitle(lead)}`, ...itemLines(lead, details)]);
 	return lines.length > 0 ? [leadsTitle(), ...lines] : [];
 }
 
-export function leadsInMarkdown({ leads = [] }: Report): string[][] {
-	const sections = leads.flatMap(lead => [[`### ${leadTitle(lead)}`], listInMarkdown(lead)]);
-	return sections.length > 0 ? [[`## ${leadsTitle()}`], ...sections] : [];
+export function changesTitle(): string {
+	return t('What changed (not proven to be the cause)');
+}
+
+/** `command` offers to put one of the changes back. */
+export function changeLines(report: Report, details = false, command?: string): string[] {
+	const { changed } = splitLeads(report);
+	const offer = command === undefined ? [] : [`  ${t('To try putting a change back, run: {0}', command)}`];
+	return changed ? [changesTitle(), ...itemLines(changed, details), ...offer] : [];
+}
+
+function itemLines({ items, total }: Lead, details: boolean): string[] {
+	const shown = details ? items : items.slice(0, maxLeadItems);
+	const more = total - shown.length;
+	return [
+		...shown.flatMap(item => {
+			const place = findPlace(item);
+			return [...wrapped(`  - ${item.text}`, '    '), ...(place === undefined ? [] : [`    ${place}`])];
+		}),
+		...(more > 0 ? [`    ${details ? t('{0} more', more) : t('{0} more. Use --details to list them.', more)}`] : []),
+	];
+}
+
+export function leadsInMarkdown(report: Report): string[][] {
+	const { others, changed } = splitLeads(report);
+	const sections = others.flatMap(lead => [[`### ${leadTitle(lead)}`], listInMarkdown(lead)]);
+	return [
+		...(sections.length > 0 ? [[`## ${leadsTitle()}`], ...sections] : []),
+		...(changed ? [[`## ${changesTitle()}`], listInMarkdown(changed)] : []),
+	];
 }
 
 function listInMarkdown({ items, total }: Lead): string[] {

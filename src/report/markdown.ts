@@ -53,7 +53,7 @@ export function toMarkdown({ report, checks }: ReportedRun, quorum: string): str
 }
 
 /** Each cause with its action and the findings that it explains. */
-function causeSections(explained: Explained): string[][] {
+export function causeSections(explained: Explained): string[][] {
 	return explained.causes.flatMap((cause, index) => [
 		[`## ${index + 1}. ${literal(cause.title)} (${urgencyOf(cause, explained)})${markCertainty(cause)}`],
 		[...sentencesOf(cause, explained).map(sentence => `- ${literal(sentence)}`), ...placesOf(cause)],

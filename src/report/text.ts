@@ -11,7 +11,7 @@ import { textTable } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
 import { headlineOf, summarize, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
-import { anomalyLines, leadLines, withoutQuotedLeads } from './lead-text.ts';
+import { anomalyLines, changeLines, leadLines, maxLeadItems, splitLeads, withoutQuotedLeads } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { isUnknownCounted, nothingFound } from './nothing-found.ts';
 import { listSavedSections } from './bundle/saved-words.ts';
@@ -25,6 +25,8 @@ export interface TextOptions extends CauseOptions {
 	readonly countsUnknown?: boolean;
 	/** For files without a cause: one entry for each check, instead of every finding. */
 	readonly isBrief?: boolean;
+	/** The command that offers to put a change back. */
+	readonly putBackCommand?: string | undefined;
 }
 
 export { formatLocation };
@@ -114,9 +116,10 @@ function toFaultText(report: Report, explained: Explained, options: TextOptions,
 		return print(report, { hygiene: [] }, [], true);
 	}
 	const errors = explained.risks.filter(({ severity }) => severity === 'error');
-	// The line of a cause says more than all that has changed.
-	const { causes } = explained.causes[0]?.location ? explain({ ...report, changes: [] }) : explained;
-	return print(withFirstLead(report, explained), { causes, hygiene: [], risks: errors }, [], true);
+	const printWith = (changes: number): string =>
+		print(withFirstLead(report, explained, changes), { hygiene: [], risks: errors }, [], true);
+	const fitting = [maxLeadItems, 1].map(printWith).find(text => fitsScreen(text, options.isBrief ? 2 : 0));
+	return fitting ?? printWith(0);
 }
 
 function isAboutMembers({ causes, risks, members }: Explained): boolean {
@@ -135,11 +138,14 @@ function leavesReasonOpen(explained: Explained): boolean {
 }
 
 /** A cause with a line needs no lead, and none with a reason needs more data. */
-function withFirstLead(report: Report, explained: Explained): Report {
-	const { leads = [], saved } = withoutQuotedLeads(report, explained);
-	const first = leads
-		.slice(0, explained.causes[0]?.location ? 0 : 1)
-		.map(lead => ({ ...lead, items: lead.items.slice(0, 1) }));
+function withFirstLead(report: Report, explained: Explained, changes: number): Report {
+	const { saved } = report;
+	const { others, changed } = splitLeads(withoutQuotedLeads(report, explained));
+	const items = changed?.items.slice(0, changes) ?? [];
+	const first = [
+		...others.slice(0, explained.causes[0]?.location ? 0 : 1).map(lead => ({ ...lead, items: lead.items.slice(0, 1) })),
+		...(changed && items.length > 0 ? [{ ...changed, items, total: items.length }] : []),
+	];
 	const hasReasons = explained.causes.every(({ certainty }) => certainty !== 'open');
 	return { ...report, leads: first, ...(saved && hasReasons && { saved: { ...saved, lacks: [] } }) };
 }
@@ -226,14 +232,17 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 	const listsUnknown = options.details && !options.countsUnknown;
 	const isCounted = saysNothingFound && unknown > 0 && !listsUnknown && isUnknownCounted(report);
 	// They follow the symptom.
-	const leads = leadLines(options.details ? report : withoutQuotedLeads(report, explained), options.details);
+	const unquoted = options.details ? report : withoutQuotedLeads(report, explained);
+	// The fix of a cause comes first, and its command is the same.
+	const command = causes.some(cause => options.fixCommand?.(cause)) ? undefined : options.putBackCommand;
+	const leads = [leadLines(unquoted, options.details), changeLines(unquoted, options.details, command)];
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),
 		saysNothingFound ? [nothingFound(report), ...(isCounted ? [t('Use --details to list them.')] : [])] : [],
-		causes.length > 0 ? leads : [],
+		...(causes.length > 0 ? leads : []),
 		[...groupLines(risks, report, options), ...groupLines(listed, report, options)],
-		causes.length > 0 ? [] : leads,
+		...(causes.length > 0 ? [] : leads),
 		anomalyLines(report, options.details),
 		planOptionLines(report, explained, options),
 		unknown === 0 || isCounted ? [] : listsUnknown ? [t('Unknown:'), ...unknownLines(report)] : [unknownLine(unknown)],

@@ -87,7 +87,7 @@ describe('Incidents of kubeadm nodes', function () {
 			const text = stdout.replace(/\s+/g, ' ');
 			assert.match(stdout, /^.*insecure-port/);
 			assert.doesNotMatch(text, /its memory limit/);
-			assert.match(text, /Recent changes: .{0,300}\/etc\/kubernetes\/manifests\/kube-apiserver\.yaml/);
+			assert.match(text, /What changed .{0,300}\/etc\/kubernetes\/manifests\/kube-apiserver\.yaml/);
 		}));
 
 	it('name the requests of kubelets without a serving certificate, and approve them (node/serving-certificate)', async () => {

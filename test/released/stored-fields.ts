@@ -1,3 +1,4 @@
+import { stateGroupFormat, stateSummaryFormat } from '../../src/app/states/state-store.ts';
 import { connectionFormat } from '../../src/etcd/connection/connection-format.ts';
 import { eventFormat } from '../../src/kubernetes/events/history.ts';
 import { journalFormat } from '../../src/operations/journal-format.ts';
@@ -22,6 +23,8 @@ const formats = {
 	recording: recordingFormat,
 	run: runFormat,
 	snapshot: snapshotFormat,
+	stateGroup: stateGroupFormat,
+	stateSummary: stateSummaryFormat,
 };
 
 /** The properties with which valibot's schemas refer to others. */

@@ -67,7 +67,9 @@ function chooseDetails({ known, reason, wanted, polled }: DetailsRequest): FactN
 		...(['podLogs', 'manifests', 'snapshots'] as const),
 		...(asksEtcd ? (['etcdAccess'] as const) : []),
 		// Causes of pods name the Secrets that are missing and the revision that works, and one sample of the metrics is not enough.
-		...(reason === 'cause' && wanted.includes('pods') ? (['secrets', 'replicaSets'] as const) : []),
+		...(reason === 'cause' && wanted.includes('pods')
+			? (['secrets', 'replicaSets', 'controllerRevisions'] as const)
+			: []),
 		...(isWanted('apiServerMetrics') ? (['apiServerMetricsLater'] as const) : []),
 	]);
 	// The content of Secrets is read only after a diagnosis has done so.

@@ -7,6 +7,7 @@ import type { Permission } from '../../model/permission.ts';
 import { minimalRole } from '../../report/minimal-role.ts';
 import { allChecks } from '../checks-for.ts';
 import { cacheSamplePermission } from '../../kubernetes/client/cache-sample.ts';
+import { factsOfChanges } from '../states/state-source.ts';
 
 export interface DiagnosisCronJob {
 	/** Image whose entry point is `quorum`. */
@@ -34,7 +35,16 @@ export function diagnosisCronJob({ image, namespace, schedule, metrics }: Diagno
 	const container = {
 		name,
 		image,
-		args: ['diagnose', '--context', 'in-cluster', '--details', ...(metrics ? ['--route', 'metrics'] : [])],
+		// A pod of a Job has no folder that lasts.
+		args: [
+			'diagnose',
+			'--context',
+			'in-cluster',
+			'--details',
+			'--keep-runs',
+			'0',
+			...(metrics ? ['--route', 'metrics'] : []),
+		],
 		securityContext: {
 			allowPrivilegeEscalation: false,
 			capabilities: { drop: ['ALL'] },
@@ -65,7 +75,7 @@ function permissions(): Permission[] {
 	const needed = factsNeeded(allChecks, defaultSettings);
 	const resources = resourceNames
 		// Checks read the settings of kubeadm, which are in a ConfigMap.
-		.filter(each => needed.has(each) || each === 'configMaps')
+		.filter(each => needed.has(each) || factsOfChanges.includes(each) || each === 'configMaps')
 		.map((each): KubernetesResource => kubernetesResources[each])
 		.filter(({ metadataOnly }) => !metadataOnly);
 	return [

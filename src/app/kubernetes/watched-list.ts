@@ -1,6 +1,7 @@
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { describeLateLeases, findLastRenewal } from '../../kubernetes/analysis/leases.ts';
+import { isRewrittenOften } from '../../kubernetes/analysis/listed/rewritten-objects.ts';
 import { HeldObjects, type HoldingRule } from '../../kubernetes/client/held-objects.ts';
 import { Watch, type WatchSettings } from '../../kubernetes/client/watch.ts';
 import {
@@ -42,8 +43,10 @@ const rules: Partial<Record<ResourceName, HoldingRule>> = {
 		pickContent: lease => [lease.metadata.labels, omit(lease['spec'], 'renewTime')],
 		update: (before, { spec }) => ({ ...before, spec }),
 	},
-	// Older controllers hold their lock in an annotation.
-	configMapNames: { limit, pickContent: ({ metadata }) => metadata.uid },
+	configMapNames: {
+		limit,
+		pickContent: each => [each.metadata.uid, isRewrittenOften(each) ? undefined : each.metadata.lastChange],
+	},
 	horizontalPodAutoscalers: {
 		limit,
 		pickContent: each => ({ ...each, status: omit(each['status'], 'currentMetrics') }),

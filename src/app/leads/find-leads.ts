@@ -3,7 +3,7 @@ import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { layerHeight } from '../../model/layer.ts';
 import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
-import { describeChange, findRecentChanges } from '../recent-changes.ts';
+import { findRecentChanges } from '../recent-changes.ts';
 import { listOpenAnomalies } from './account.ts';
 import { findDifferences } from './differences.ts';
 import type { Change, LeadSource, LoggedError } from './lead-source.ts';
@@ -45,10 +45,8 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 				({ at }) => at > (trouble.since ?? now) - evidenceMs,
 			);
 			// If the closest change is one of the broken component, those of other parts only distract.
-			return changes
-				.filter(({ isOwn }) => isOwn || !changes[0]?.isOwn)
-				.slice(0, maxItems)
-				.map(change => describeChange(change, now));
+			const telling = changes.filter(({ isOwn }) => isOwn || !changes[0]?.isOwn);
+			return toLead('change', telling, each => [toChangeItem(each, trouble.since, now)]);
 		},
 	};
 }
@@ -96,7 +94,7 @@ function findLeads(facts: Partial<Facts>, findings: readonly Finding[], sources:
 	const { now = 0 } = facts;
 	const found = findTrouble(facts, findings, sources);
 	const errors = findErrors(facts, found, sources);
-	const trouble = { ...found, since: findEarliest([found.since, errors[0]?.first]) };
+	const trouble = { ...found, since: dateSymptom(found, errors) };
 	// Without the time of a symptom, a start can as well be an effect.
 	const changes = findRecentChanges(facts, trouble, sources).filter(
 		({ kind }) => kind !== 'start' || trouble.since !== undefined,
@@ -107,6 +105,21 @@ function findLeads(facts: Partial<Facts>, findings: readonly Finding[], sources:
 		...toLead('difference', differences, ([first, ...others]) => (first ? [toDifferenceItem(first, others)] : [])),
 		...toLead('change', changes, each => [toChangeItem(each, trouble.since, now)]),
 	];
+}
+
+/** Undefined if no symptom has a time. */
+export function findFirstSymptom(
+	facts: Partial<Facts>,
+	trouble: Trouble,
+	sources: readonly LeadSource[],
+): number | undefined {
+	return dateSymptom(trouble, findErrors(facts, trouble, sources));
+}
+
+/** An event also counts the failed probes of a pod's start. So for a pod, the last transition of Ready bounds the trouble. */
+function dateSymptom({ since, lowest: [part] }: Trouble, [error]: readonly LoggedError[]): number | undefined {
+	const isOfPods = part?.object?.namespace !== undefined && !part.isObserved;
+	return isOfPods && since !== undefined ? since : findEarliest([since, error?.first]);
 }
 
 function toLead<T>(kind: Lead['kind'], all: readonly T[], toItems: (each: T) => LeadItem[]): Lead[] {

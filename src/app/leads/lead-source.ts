@@ -2,6 +2,7 @@ import type { Facts } from '../../model/facts.ts';
 import type { Finding, Location } from '../../model/finding.ts';
 import type { ObjectReference } from '../../model/kubernetes.ts';
 import type { Layer } from '../../model/layer.ts';
+import type { StateSource } from '../states/state-source.ts';
 
 /** What members, hosts or an API server can add to the leads. Times are those of the machine of the diagnosis. */
 export interface LeadSource {
@@ -14,7 +15,9 @@ export interface LeadSource {
 	readSheets(facts: Partial<Facts>, suspects: readonly string[]): Sheet[];
 	/** What the installer generates in place of a sheet. */
 	readBaseline?(facts: Partial<Facts>, sheet: Sheet): Baseline | undefined;
+	/** What only its time shows, without an earlier state. */
 	listChanges(facts: Partial<Facts>, parts: readonly Part[]): Change[];
+	readonly states: StateSource;
 }
 
 /** Something that does not work. */

@@ -10,6 +10,7 @@ import type { LoggedError, Setting } from './lead-source.ts';
 
 const maxErrorLength = 500;
 const maxValueLength = 200;
+const maxSubjects = 20;
 
 export function toErrorItem(
 	{ line, count, first, restarts = 0, component, node, source }: LoggedError,
@@ -48,15 +49,22 @@ export function toAnomalyItems(alike: readonly LoggedError[], now: number): Lead
 
 /** `since` is the time of the first symptom. */
 export function toChangeItem(change: ChangeGroup, since: number | undefined, now: number): LeadItem {
-	const { nodes, at } = change;
+	const { nodes, at, kind, names, by } = change;
 	const what = describeChange(change, now);
 	const gapMs = (since ?? at) - at;
 	const [before, after] = [
 		t('{0}, {1} before the first symptom.', what, formatRoughly(gapMs)),
 		t('{0}, after the first symptom.', what),
 	];
-	const text = gapMs >= 1000 ? before : gapMs < -2000 ? after : t('{0}.', what);
-	return { text, ...(nodes.length > 0 && { nodes }), at: Math.round(at) };
+	// A component fails with the files that it has now, whenever it began to fail.
+	const text = gapMs >= 1000 ? before : gapMs < -2000 && !change.isOwn ? after : t('{0}.', what);
+	return {
+		text,
+		...(nodes.length > 0 && { nodes }),
+		at: Math.round(at),
+		...((kind === 'file' || kind === 'object') && { subjects: names.slice(0, maxSubjects) }),
+		...(by !== undefined && by !== 'unknown' && { by }),
+	};
 }
 
 /** `others` have the same difference on further nodes. */

@@ -89,10 +89,10 @@ function chooseCause(
 	steps: Trouble['steps'],
 	now: Judged,
 ): TroubleCause {
-	const { cause, because, effect, impact, certainty = 'likely' } = shown;
+	const { cause, because, evidence, effect, impact, certainty = 'likely' } = shown;
 	// The reason from a host, such as a missing file, does not name what fails.
 	const text = cause.startsWith('host/') && effect !== undefined ? t('{0} because {1}.', effect, because) : because;
-	const later = { cause, because, text, impact, certainty, entry: decideEntry(shown, now) };
+	const later = { cause, because, evidence, text, impact, certainty, entry: decideEntry(shown, now) };
 	if (!before) {
 		return later;
 	}

@@ -8,6 +8,7 @@ import { failedReplies, isOmitted } from '../../model/reply.ts';
 import { gradeFinding } from '../../report/grade.ts';
 import { signKey } from '../../report/page/cards.ts';
 import { describeFault } from '../../report/page/course-section.ts';
+import { followChanges, wasDeleted } from './course-changes.ts';
 import { followEvents } from './course-events.ts';
 import { followOutage, listWorking } from './course-outage.ts';
 import { followProcesses } from './course-processes.ts';
@@ -48,6 +49,7 @@ function beginCourse(at: number): Course {
 		seenAt: at,
 		timeline: [],
 		plans: [],
+		changes: [],
 		troubles: [],
 		resolved: [],
 		outage: undefined,
@@ -59,6 +61,7 @@ function beginCourse(at: number): Course {
 			dueAt: at,
 			judgedAt: new Map(),
 			processes: new Map(),
+			groups: new Map(),
 			leader: undefined,
 			alarms: undefined,
 			workedAt: {},
@@ -85,6 +88,7 @@ function advance(before: Course, seen: Sighting, plans: readonly PlanRun[]): Cou
 		judged: listJudged(report),
 		dateChange,
 	};
+	const { changes, groups } = followChanges(before, run);
 	const followed = followTroubles(before, now);
 	const { outage, ended, forgotten, notice = before.notice } = followOutage(before, now, plans, followed.troubles);
 	const { entries, leader, alarms } = followEvents(memory, now);
@@ -104,8 +108,9 @@ function advance(before: Course, seen: Sighting, plans: readonly PlanRun[]): Cou
 		seenAt: at,
 		timeline: added.length === 0 ? before.timeline : [...before.timeline, ...added].slice(-maxEntries),
 		plans,
+		changes,
 		troubles: followed.troubles,
-		resolved: listResolved(before, followed, at),
+		resolved: listResolved(before, followed, at).filter(trouble => !wasDeleted(trouble, changes)),
 		outage,
 		recovery: outage ? undefined : ended ? { start: ended.start, end: ended.end } : findRecovery(before, followed, now),
 		notice,
@@ -115,6 +120,7 @@ function advance(before: Course, seen: Sighting, plans: readonly PlanRun[]): Cou
 			dueAt: at + (isDiagnosis(seen) || mayHaveWaited(facts) ? longPauseMs : pauseMs),
 			judgedAt: new Map([...memory.judgedAt, ...[...now.judged].map(check => [check, at] as const)]),
 			processes,
+			groups,
 			leader,
 			alarms,
 			workedAt: { ...memory.workedAt, ...Object.fromEntries(listWorking(now).map(part => [part, at])) },
@@ -187,8 +193,10 @@ function findRecovery(
 }
 
 /** Equal for two courses that views show in the same way. */
-function describeLook({ timeline, plans, troubles, resolved, outage, recovery, notice, firstSeenAt }: Course): string {
+function describeLook(course: Course): string {
+	const { timeline, plans, changes, troubles, resolved, outage, recovery, notice, firstSeenAt } = course;
 	return JSON.stringify([
+		[changes.length, changes.at(-1)],
 		[firstSeenAt, timeline.length, timeline.at(-1), plans, outage?.text, outage?.start, recovery?.end, notice],
 		[...troubles, ...resolved].map(({ id, source, cause, start, signs, steps }) => [
 			[id, source, cause?.text, start, [...signs.keys()]],

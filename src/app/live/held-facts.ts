@@ -92,6 +92,11 @@ export function listNames(facts: Partial<Record<FactName, unknown>>): FactName[]
 	return Object.keys(facts) as FactName[];
 }
 
+/** When a fact was read, or earlier. Undefined if that is not known. */
+export function findReadingTime({ renewedAt, details, allAt }: Held, name: FactName): number | undefined {
+	return renewedAt[name] ?? (details?.names.includes(name) ? details.at : allAt);
+}
+
 /** The facts to judge. `now` is the time of the newest. */
 export function readHeldFacts(held: Held): Collected {
 	const { gaps, at: now, metricsAt, etcdChangedAt = -Infinity } = held;

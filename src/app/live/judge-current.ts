@@ -1,13 +1,14 @@
 import type { CheckSettings } from '../../engine/check.ts';
 import { confirmLive, type Confirmed } from '../../engine/confirm-live.ts';
-import type { Facts } from '../../model/facts.ts';
+import type { FactName, Facts } from '../../model/facts.ts';
 import { resourceNames } from '../../model/kubernetes-resources.ts';
 import { answersOf } from '../../model/reply.ts';
 import { withHistory } from '../../report/since.ts';
 import type { CommandAccess } from '../command-writer.ts';
 import type { Run } from '../diagnosis.ts';
 import { judgeWithoutSecrets } from '../judge.ts';
-import { listNames, readHeldFacts, type Held } from './held-facts.ts';
+import { keepStateOf, type StateOptions } from '../states/earlier-state.ts';
+import { findReadingTime, listNames, readHeldFacts, type Held } from './held-facts.ts';
 import { addAgeOfHosts } from './held-hosts.ts';
 import { describeSituation, readApiState, readPageStates, readPodStates, readStatusStates } from './situation.ts';
 
@@ -18,12 +19,17 @@ const sizeStep = 0.05;
 /** Time alone can begin or end a finding. */
 const agingMs = 30_000;
 
+/** The live view stores a state this often. Quorum default. */
+const keepingMs = 300_000;
+
 export interface About {
 	readonly name: string;
 	readonly skipVerify: boolean;
 	readonly settings: CheckSettings;
 	/** For the commands in steps. */
 	readonly access?: CommandAccess | undefined;
+	/** Whether states are stored on this machine, and compared. */
+	readonly keepsStates?: boolean;
 }
 
 /** The report of held facts. */
@@ -34,6 +40,9 @@ export interface Judgment extends Omit<Confirmed, 'report'> {
 	/** When the judging began, and how long it took. */
 	readonly at: number;
 	readonly tookMs: number;
+	/** When the live view last stored a state. */
+	readonly keptAt?: number | undefined;
+	readonly loaded?: StateOptions['loaded'];
 }
 
 /**
@@ -103,7 +112,20 @@ export async function judgeHeld(
 ): Promise<{ readonly run: Run; readonly judgment: Judgment }> {
 	const [started, usage] = [performance.now(), process.cpuUsage()];
 	const { settings, access } = about;
-	const options = { only: [], ...(access && { access }), ...diagnosis?.options, ownFiles: held.ownFiles, settings };
+	const states = {
+		baseline: diagnosis?.options?.states?.baseline,
+		usesKept: about.keepsStates ?? false,
+		readAt: (name: FactName) => findReadingTime(held, name),
+		loaded: before?.loaded ?? new Map(),
+	};
+	const options = {
+		only: [],
+		...(access && { access }),
+		...diagnosis?.options,
+		ownFiles: held.ownFiles,
+		settings,
+		states,
+	};
 	const run = await judgeWithoutSecrets(readHeldFacts(held), about, options, held.at, signal);
 	const { report: confirmed, ...open } = confirmLive(run.report, run.checks ?? [], run.collected, {
 		earlier: before?.report,
@@ -119,6 +141,17 @@ export async function judgeHeld(
 	);
 	// On a busy machine, most of the time is spent waiting.
 	const tookMs = Math.min(performance.now() - started, process.cpuUsage(usage).user / 1000);
-	const judgment = { ...open, held, report, at: now, tookMs };
+	// While details are missing, the state would lack the faults that they show.
+	const isDue = states.usesKept && held.details && !open.awaits && Math.abs(now - (before?.keptAt ?? 0)) >= keepingMs;
+	await (isDue && keepStateOf(run, signal));
+	const judgment = {
+		...open,
+		held,
+		report,
+		at: now,
+		tookMs,
+		keptAt: isDue ? now : before?.keptAt,
+		loaded: states.loaded,
+	};
 	return { run: { ...diagnosis, ...run, report }, judgment };
 }

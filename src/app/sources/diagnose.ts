@@ -2,6 +2,7 @@ import type { ComponentSpec } from '../../model/facts.ts';
 import type { DiagnoseOptions, OwnFiles } from '../diagnosis.ts';
 import { keepEarlyPromise } from '../early-report.ts';
 import type { KubernetesHost, KubernetesRun } from '../kubernetes/diagnose.ts';
+import { compareWithEarlier, keepStateOf, type Baseline } from '../states/earlier-state.ts';
 import type { DiagnosisSource } from './source.ts';
 
 /** The configuration files that the user has, of any cluster. */
@@ -10,7 +11,9 @@ export interface UserFiles {
 	readonly ownFiles: OwnFiles;
 }
 
-export interface SourceOptions extends Omit<DiagnoseOptions, 'ownFiles'> {
+export interface SourceOptions extends Omit<DiagnoseOptions, 'ownFiles' | 'states'> {
+	/** The earlier state to compare with. Default: the kept states of a live cluster. */
+	readonly baseline?: Baseline | undefined;
 	/** Not optional: without the files, an error in one of them is not found as the cause. */
 	readonly files: UserFiles | undefined;
 }
@@ -21,13 +24,35 @@ export type SourceRun = KubernetesRun;
  * The diagnosis of the command line, the editor and assistants. Loads only the code for this kind of source. Throws
  * `ExpectedError` if it could not start.
  */
-export function diagnose(source: DiagnosisSource, options: SourceOptions, host: KubernetesHost): Promise<SourceRun> {
-	return keepEarlyPromise(host, own => diagnoseSource(source, options, own));
+export async function diagnose(
+	source: DiagnosisSource,
+	{ baseline, ...options }: SourceOptions,
+	host: KubernetesHost,
+): Promise<SourceRun> {
+	const isLive = liveKinds.includes(source.kind);
+	// A run of some checks does not show what fails.
+	const usesKept = isLive && options.keepRuns !== 0 && options.only.length === 0;
+	const states = isLive && (usesKept || baseline) ? { baseline, usesKept } : undefined;
+	const run = await keepEarlyPromise(host, own => diagnoseSource(source, { ...options, states }, own));
+	if (!isLive && baseline) {
+		const { leadSources } = await import('../leads/sources/index.ts');
+		return compareWithEarlier(run, { baseline, usesKept }, leadSources, host.signal);
+	}
+	return usesKept && !host.signal.aborted ? keepStateOf(run, host.signal) : run;
 }
+
+const liveKinds: readonly DiagnosisSource['kind'][] = [
+	'endpoints',
+	'kubernetes',
+	'openKubernetes',
+	'nodes',
+	'statefulSet',
+	'openStatefulSet',
+];
 
 async function diagnoseSource(
 	source: DiagnosisSource,
-	{ files, ...common }: SourceOptions,
+	{ files, ...common }: Omit<SourceOptions, 'baseline'> & Pick<DiagnoseOptions, 'states'>,
 	host: KubernetesHost,
 ): Promise<SourceRun> {
 	const specs = files?.specs ?? [];

@@ -1,13 +1,13 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { isOfMachine } from '../../host/reasons/explain-host.ts';
 import { kubectl, manual, type ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findSuspects } from '../../kubernetes/analysis/applications/container-fault.ts';
 import { findCrash } from '../../kubernetes/analysis/applications/exit-faults.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../../kubernetes/analysis/dependents.ts';
 import {
+	dnsFacts,
 	findConfiguredDns,
 	findWrongDns,
 	isSetEverywhere,
@@ -23,8 +23,8 @@ export default manualCause({
 	id: 'kubernetes/dns-address-wrong',
 	title: 'Pods get a wrong address for DNS',
 	isProved: true,
-	needs: ['hosts', 'services', 'pods', 'now'],
-	uses: [...dependencyFacts, 'podLogs', 'kubeadmConfig'],
+	needs: ['services', 'pods', 'now'],
+	uses: [...dependencyFacts, ...dnsFacts, 'hosts', 'podLogs'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, wrongAddress],
 	*find(facts, findings) {
@@ -32,19 +32,37 @@ export default manualCause({
 			if (!first) {
 				continue;
 			}
-			const { address, expected, location } = first;
-			const machines = [first, ...others].map(({ machine }) => machine);
-			const where = namesOf(machines.map(({ name }) => name));
-			const pods = findSuspects(facts)
-				.filter(({ pod }) => machines.some(({ state }) => state.nodeName === nodeNameOf(pod)))
-				.filter(suspect => findCrash(suspect, facts)?.needsDns)
-				.map(({ pod }) => pod);
-			const own = findings.filter(each => each.check === wrongAddress && machines.some(one => isOfMachine(each, one)));
+			const { address, expected, location, isAssumed } = first;
+			const all = [first, ...others];
+			const [names, nodes] = [new Set(all.map(({ name }) => name)), new Set(all.map(({ node }) => node))];
+			const where = namesOf([...names]);
+			const suspects = findSuspects(facts).filter(({ pod }) => nodes.has(nodeNameOf(pod)));
+			const pods = suspects.filter(suspect => findCrash(suspect, facts)?.needsDns).map(({ pod }) => pod);
+			// The files of the nodes can have been changed without the ConfigMap.
+			if (isAssumed && suspects.every(({ status }) => status.ready)) {
+				continue;
+			}
+			const own = findings.filter(
+				({ check, subject }) =>
+					check === wrongAddress &&
+					subject.kind === 'object' &&
+					(subject.kindName === 'Node' ? names.has(subject.name) : isAssumed && subject.kindName === 'ConfigMap'),
+			);
+			const check = manual(
+				t('First check that clusterDNS is {0} in /var/lib/kubelet/config.yaml on the nodes.', address),
+			);
 			yield {
 				effect: t('New pods on {0} cannot resolve names', where),
 				because: t('clusterDNS is {0}, but the Service kube-dns has {1}', address, expected),
-				evidence: [t('No Service has the address {0}.', address)],
-				action: isSetEverywhere(address, machines, facts) ? moveService(address) : moveKubelets(first, where, facts),
+				evidence: [
+					t('No Service has the address {0}.', address),
+					...(isAssumed ? [t('That value is from the ConfigMap kubelet-config. The kubelets were not read.')] : []),
+				],
+				action: [
+					...(isAssumed ? [check] : []),
+					...(isSetEverywhere(address, all, facts) ? moveService(address) : moveKubelets(first, where, facts)),
+				],
+				isProved: !isAssumed,
 				impact: 'workloads',
 				layer: 'kubelet',
 				location,

@@ -16,7 +16,7 @@ import {
 	workloadsInWords,
 	areBarePods,
 } from '../../kubernetes/analysis/dependents.ts';
-import { findFullDisks } from '../../kubernetes/analysis/full-disks.ts';
+import { describeKubeletDisks, findFullDisks } from '../../kubernetes/analysis/full-disks.ts';
 import { pressures } from '../../kubernetes/analysis/node-conditions.ts';
 import { aboutNode, stoppedBy } from '../../kubernetes/analysis/node-symptoms.ts';
 import { networkFailureOf } from '../../kubernetes/analysis/pod-network.ts';
@@ -35,7 +35,7 @@ export default cause({
 	id: 'kubernetes/node-unfit',
 	title: 'Node cannot run its pods',
 	needs: ['nodes', 'now'],
-	uses: [...dependencyFacts, 'hosts'],
+	uses: [...dependencyFacts, 'hosts', 'kubeletAccess'],
 	acceptsPartial: true,
 	explains: [...dependentChecks, ...ofNode, 'host/disk-full'],
 	*find(facts, findings) {
@@ -60,9 +60,10 @@ export default cause({
 			const message = wholeMessage(all[0]?.condition.message ?? '');
 			const idle = type === 'Ready' ? t('No pod can start on {0}', where) : t('Pods are evicted from {0}', where);
 			const disks = type === 'DiskPressure' ? findFullDisks(facts.hosts ?? [], names) : undefined;
+			const ofKubelets = type === 'DiskPressure' ? describeKubeletDisks(facts.kubeletAccess ?? [], names) : undefined;
 			yield {
 				effect: !areBarePods(stopped) ? t('Pods of {0} are missing', workloadsInWords(stopped)) : idle,
-				because: disks?.because ?? becauseOf(type, where, message),
+				because: disks?.because ?? ofKubelets ?? becauseOf(type, where, message),
 				evidence: [t('{0}: {1}', names[0] ?? '', message), ...(disks?.evidence ?? []), ...dependents.links],
 				action: [
 					diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
@@ -111,7 +112,7 @@ function faultOf(node: KubeObject, now: number): Condition | undefined {
 function becauseOf(type: string, where: string, message: string): string {
 	switch (type) {
 		case 'DiskPressure':
-			return t('the disk of {0} is almost full (DiskPressure)', where);
+			return t('the disk of {0} is short of space or inodes (DiskPressure)', where);
 		case 'MemoryPressure':
 			return t('the memory of {0} is almost used up (MemoryPressure)', where);
 		case 'PIDPressure':
@@ -125,7 +126,7 @@ function remedyOf(type: string): string {
 	switch (type) {
 		case 'DiskPressure':
 			return t(
-				'Free space on the node, for example old logs and unused images. The node accepts pods again 5 minutes later.',
+				'Free space or inodes on the node, for example by deleting old logs and unused images. The node accepts pods again 5 minutes later.',
 			);
 		case 'MemoryPressure':
 		case 'PIDPressure':

@@ -1,8 +1,15 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
+import {
+	findRejectingSchema,
+	flowControlFacts,
+	isTooManyRequests,
+	type RejectingSchema,
+} from '../../kubernetes/analysis/components/flow-control.ts';
 import { kubectl, manual, type Step } from '../../model/action.ts';
 import { fieldAnchorIn } from '../../model/anchor.ts';
+import type { Facts } from '../../model/facts.ts';
 import type { Anchor } from '../../model/finding.ts';
 import { podSpecPath } from '../../kubernetes/analysis/applications/template-anchor.ts';
 import {
@@ -22,20 +29,22 @@ interface Rule {
 	readonly shared?: string;
 	readonly steps: readonly Step[];
 	readonly anchor?: Anchor | undefined;
+	/** Only for requests that are rejected whatever the pod is. The finding about the rejections then follows from it, too. */
+	readonly throttling?: RejectingSchema | undefined;
 }
 
-/** A ResourceQuota, a LimitRange, Pod Security, an admission policy or a working webhook rejects new pods. */
+/** A ResourceQuota, a LimitRange, Pod Security, an admission policy, a working webhook or a FlowSchema rejects new pods. */
 export default cause({
 	id: 'kubernetes/pods-rejected',
 	title: 'A quota or a policy rejects pods',
 	isProved: true,
 	needs: ['now'],
-	uses: dependencyFacts,
+	uses: [...dependencyFacts, ...flowControlFacts],
 	acceptsPartial: true,
-	explains: dependentChecks,
+	explains: [...dependentChecks, 'kubernetes/requests-rejected'],
 	*find(facts, findings) {
 		const ruled = refusalsOf(facts).flatMap(refusal => {
-			const rule = quotaRule(refusal) ?? policyRule(refusal) ?? validationRule(refusal);
+			const rule = quotaRule(refusal) ?? policyRule(refusal) ?? validationRule(refusal) ?? flowRule(refusal, facts);
 			return rule ? [{ ...refusal, rule }] : [];
 		});
 		for (const all of Map.groupBy(ruled, ({ rule }) => rule.shared ?? rule.because).values()) {
@@ -45,18 +54,26 @@ export default cause({
 			const { findings: explains, workloads, links } = dependentsOf(facts, findings, broken);
 			if (first) {
 				const rules = [...new Map(all.map(({ rule }) => [rule.because, rule])).values()];
-				const { because, shared = because, anchor } = first.rule;
+				const { because, shared = because, anchor, throttling } = first.rule;
 				yield {
 					effect: t('{0} cannot create pods', workloadsInWords(workloads)),
 					because: rules.length > 1 ? shared : because,
-					evidence: [t('{0}: {1}', keyOf(first.workload), wholeMessage(first.message)), ...links],
+					evidence: [
+						t('{0}: {1}', keyOf(first.workload), wholeMessage(first.message)),
+						...(throttling?.evidence ?? []),
+						...links,
+					],
 					action: [...joinSteps(rules.flatMap(({ steps }) => steps)), ...retryCreation(own, facts.now)],
 					// Jobs that wait for a quota are a queue.
 					impact: workloads.every(({ kind }) => kind.endsWith('Job')) && quotaRule(first) ? 'load' : 'workloads',
 					layer: 'admission',
 					...(anchor && { anchor }),
 					anchors: all.flatMap(({ rule }) => rule.anchor ?? []),
-					explains,
+					...(throttling && { isProved: false }),
+					explains: [
+						...explains,
+						...findings.filter(({ check }) => throttling && check === 'kubernetes/requests-rejected'),
+					],
 				};
 			}
 		}
@@ -191,4 +208,22 @@ function validationRule({ message }: Refusal): Rule | undefined {
 	return error === undefined
 		? undefined
 		: { because: t('the API server refuses them as invalid: {0}', wholeMessage(error, 200)), steps: [manual(text)] };
+}
+
+/** The metrics count the rejections of each FlowSchema, but not whose requests they were. */
+function flowRule({ message }: Refusal, facts: Partial<Facts>): Rule | undefined {
+	const throttling = isTooManyRequests(message) ? findRejectingSchema(facts) : undefined;
+	if (!throttling) {
+		return undefined;
+	}
+	const { name } = throttling;
+	const text = t(
+		'Give the priority level of this FlowSchema more shares, or take the service accounts of kube-system out of its rules. If a client holds its seats, stop that client.',
+	);
+	return {
+		because: t('the FlowSchema {0} rejects the requests of the controllers', name),
+		steps: [manual(text, { calls: [onObject('get', { kind: 'FlowSchema', name }, '--output=yaml')] })],
+		anchor: fieldAnchorIn({ apiVersion: 'flowcontrol.apiserver.k8s.io/v1', kindName: 'FlowSchema', name }, 'spec'),
+		throttling,
+	};
 }

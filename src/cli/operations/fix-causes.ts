@@ -2,9 +2,17 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { sleep } from '../../base/node/wait.ts';
 import { explain } from '../../engine/explain.ts';
-import { listFixes, maxUnattended, whyOwnApproval, type OfferedFix } from '../../operations/changes/choose-fix.ts';
+import type { Fix } from '../../model/changes/find-fix.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
+import {
+	describeOffer,
+	listFixes,
+	listPutBacks,
+	maxUnattended,
+	whyOwnApproval,
+	type OfferedFix,
+} from '../../operations/changes/choose-fix.ts';
 import { clusterOfRun } from '../../operations/changes/cluster-of-run.ts';
-import { nameCause } from '../../operations/changes/judge-trial.ts';
 import { isSettling } from '../../operations/changes/settling.ts';
 import { clusterLabel, isCluster, type PlanCluster } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
@@ -79,9 +87,20 @@ function demandSameCluster(first: PlanCluster, now: PlanCluster): void {
 	}
 }
 
-function findNext({ report }: SourceRun, attempts: readonly Attempt[]): OfferedFix | undefined {
+/** A guess comes only after all that Quorum knows. */
+function findNext(run: SourceRun, attempts: readonly Attempt[]): OfferedFix | undefined {
 	const tried = new Set(attempts.flatMap(({ keys }) => keys));
-	return listFixes(explain(report).causes).find(({ keys }) => !keys.some(key => tried.has(key)));
+	// After a fix, the files that it has written differ from the earlier state, too.
+	const changed = new Set(attempts.flatMap(({ fix, end }) => (end?.outcome === 'completed' ? listChanged(fix) : [])));
+	const guesses = listPutBacks(run).filter(({ fix }) => !listChanged(fix).some(name => changed.has(name)));
+	return [...listFixes(explain(run.report).causes), ...guesses].find(({ keys }) => !keys.some(key => tried.has(key)));
+}
+
+function listChanged(fix: Fix): string[] {
+	const changes = fix.kind === 'changes' ? fix.changes : [];
+	return changes.flatMap(change =>
+		'object' in change ? objectLabel(change.object) : 'path' in change ? `${change.host}:${change.path}` : [],
+	);
 }
 
 async function attemptFix(
@@ -91,7 +110,7 @@ async function attemptFix(
 	source: FixSource,
 	flags: FixFlags,
 ): Promise<Attempt> {
-	if (flags.yes && earlier.filter(({ end }) => end).length >= maxUnattended) {
+	if (flags.yes && !offered.guess && earlier.filter(({ end }) => end).length >= maxUnattended) {
 		return { ...offered, reason: t('--yes covers at most {0} fixes. Run `quorum fix` again.', maxUnattended) };
 	}
 	const terminal = terminalHost();
@@ -117,15 +136,20 @@ async function runFix(offered: OfferedFix, { plan, runner, close }: FixPlan, fla
 		await print(`\n${runbook(plan)}`);
 		return { ...offered, reason: ownApproval ?? t('This is a dry run.'), isCovered: !ownApproval };
 	}
-	if (flags.yes && ownApproval) {
+	const asksAnyway = offered.guess !== undefined && process.stdin.isTTY;
+	if (flags.yes && ownApproval && !asksAnyway) {
 		return { ...offered, reason: ownApproval };
 	}
 	if (flags.cluster === plan.cluster.id) {
 		await demandUniqueId(plan.cluster);
 	}
-	await printLines(offered.fix.kind === 'changes' ? [''] : ['', nameCause(offered.cause), '']);
+	await printLines(offered.fix.kind === 'changes' ? [''] : ['', describeOffer(offered), '']);
 	// A plan can know the confirmed cluster by another ID.
-	const consent = flags.cluster === undefined ? flags : { ...flags, cluster: plan.cluster.id };
+	const consent = {
+		...flags,
+		...(flags.cluster !== undefined && { cluster: plan.cluster.id }),
+		...(asksAnyway && { yes: false }),
+	};
 	return { ...offered, plan, end: await executeFix(plan, runner, consent, close === undefined) };
 }
 
@@ -144,7 +168,7 @@ async function diagnoseAfter(attempts: readonly Attempt[], before: SourceRun, so
 	for (;;) {
 		notify(t('Diagnosing again.'));
 		const run = await source.diagnose();
-		const mayWait = last?.end?.outcome === 'completed' && Date.now() < until && !findNext(run, attempts);
+		const mayWait = last?.end?.outcome === 'completed' && Date.now() < until && !findNext(run, attempts)?.cause;
 		if (!mayWait || !isSettling(before, last.cause, run)) {
 			return run;
 		}

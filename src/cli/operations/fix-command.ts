@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import { t } from '../../base/localize.ts';
-import { duration } from '../flags.ts';
+import { baselineOption, duration, keepRunsOption } from '../flags.ts';
 import { withOperationFlags } from './flags.ts';
 import type { FixFlags } from './fix-source.ts';
 
@@ -11,6 +11,8 @@ export function fixCommand(exit: (code: number) => void): Command {
 		.option('--ssh <host...>', t('fix these nodes and their cluster over SSH: HOST, USER@HOST or HOST:PORT'))
 		.option('--hosts <file>', t('like --ssh, with the hosts in the hosts.json of `quorum recover`'))
 		.option('--ssh-config <file>', t('SSH configuration file to use instead of ~/.ssh/config'))
+		.addOption(baselineOption())
+		.addOption(keepRunsOption())
 		.addOption(
 			new Option('--window <duration>', t('time between the two metrics samples; 0 takes a single sample'))
 				.argParser(duration)

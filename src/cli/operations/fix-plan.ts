@@ -30,7 +30,7 @@ export interface FixPlan {
 
 /** Throws `ExpectedError` if the fix is refused, or needs other access. */
 export async function planFix(
-	{ cause, fix }: OfferedFix,
+	{ cause, guess, fix }: OfferedFix,
 	run: Run,
 	source: FixSource,
 	flags: FixFlags,
@@ -42,7 +42,8 @@ export async function planFix(
 	}
 	if (fix.kind === 'repair') {
 		const planned = await planForEtcd(fix, run, source, flags, signal);
-		const earlier = cause.steps.slice(0, cause.steps.indexOf(fix.step)).map(step => t('First: {0}', stepText(step)));
+		const steps = cause?.steps ?? [];
+		const earlier = steps.slice(0, steps.indexOf(fix.step)).map(step => t('First: {0}', stepText(step)));
 		return { ...planned, plan: { ...planned.plan, notes: [...earlier, ...planned.plan.notes] } };
 	}
 	const runner = { connection: { name: target.name, endpoints: [] }, secrets: {}, hostSecrets: hostSecretsOf(target) };
@@ -51,7 +52,8 @@ export async function planFix(
 	}
 	// The diagnoses of the plan do not take the route to etcd, so this one would have seen more than they can.
 	const comparable = flags.route === undefined ? run : undefined;
-	return { runner, plan: await planChanges({ changes: fix.changes, cause }, target, signal, comparable) };
+	const request = cause ? { changes: fix.changes, cause } : { changes: fix.changes, guess };
+	return { runner, plan: await planChanges(request, target, signal, comparable) };
 }
 
 async function planForEtcd(

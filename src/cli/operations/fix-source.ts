@@ -14,7 +14,8 @@ import { readSource, type SourceRun } from '../sources.ts';
 import { terminalHost, uninterrupted } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
 
-export type FixFlags = OperationFlags & Pick<Flags, 'local' | 'ssh' | 'hosts' | 'sshConfig' | 'window'>;
+export type FixFlags = OperationFlags &
+	Pick<Flags, 'local' | 'ssh' | 'hosts' | 'sshConfig' | 'window' | 'baseline' | 'keepRuns'>;
 
 /** The live cluster that the user has named. */
 export interface FixSource {

@@ -2,8 +2,7 @@ import { render } from '../../app/render.ts';
 import { t } from '../../base/localize.ts';
 import { isFailing } from '../../engine/first-line.ts';
 import { decideVerdict } from '../../engine/verdict.ts';
-import { listFixes, type OfferedFix } from '../../operations/changes/choose-fix.ts';
-import { nameCause } from '../../operations/changes/judge-trial.ts';
+import { describeOffer, listFixes, type OfferedFix } from '../../operations/changes/choose-fix.ts';
 import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
 import { isPlanOfChanges, type Plan } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
@@ -15,22 +14,23 @@ import type { FixFlags } from './fix-source.ts';
 import { undoCommand } from './operate.ts';
 
 /** A fix that was considered: its plan has ended, or there is a reason why it did not run. */
-export interface Attempt extends OfferedFix {
+export type Attempt = OfferedFix & {
 	readonly plan?: Plan;
 	readonly end?: PlanEnd;
 	readonly reason?: string;
 	/** In a dry run: `--yes` would approve it. */
 	readonly isCovered?: boolean;
-}
+};
 
 export async function printChanged(attempts: readonly Attempt[], flags: FixFlags): Promise<void> {
-	const lines = attempts.flatMap(({ plan, end, cause }) => {
+	const lines = attempts.flatMap(attempt => {
+		const { plan, end } = attempt;
 		if (!plan || !end || !hasChanged(end)) {
 			return [];
 		}
 		const title = end.outcome === 'completed' ? plan.title : t('{0}: stopped', plan.title);
 		const undo = isPlanOfChanges(plan) ? [`  ${t('To undo, run: {0}', undoCommand(plan.id, flags))}`] : [];
-		return [`- ${title}`, `  ${nameCause(cause)}`, ...undo];
+		return [`- ${title}`, `  ${describeOffer(attempt)}`, ...undo];
 	});
 	await printLines(lines.length === 0 ? ['', t('No changes were made.')] : ['', t('Changed:'), ...lines]);
 }
@@ -56,7 +56,15 @@ export async function printLeft(run: SourceRun, attempts: readonly Attempt[]): P
 		return [`- ${cause.title}`, ...(why ?? t('Follow the steps of this cause.')).split('\n').map(line => `  ${line}`)];
 	});
 	const heading = causes.length > 0 ? t('Left:') : t('No cause was found, but the cluster is not known to be healthy.');
-	await printLines(['', heading, ...lines, '']);
+	const guesses = attempts
+		.filter(({ guess, end }) => guess && end?.outcome !== 'completed')
+		.flatMap(attempt => [
+			`- ${describeOffer(attempt)}`,
+			...describeAttempt(attempt)
+				.split('\n')
+				.map(line => `  ${line}`),
+		]);
+	await printLines(['', heading, ...lines, ...guesses, '']);
 	await print(render(run, 'text', version));
 	if (reason !== undefined) {
 		notify(reason);
@@ -64,7 +72,7 @@ export async function printLeft(run: SourceRun, attempts: readonly Attempt[]): P
 	return causes.length > 0 || hasErrors ? 1 : 2;
 }
 
-function describeAttempt({ end, reason }: Partial<Attempt> = {}): string {
+function describeAttempt({ end, reason }: Pick<Attempt, 'end' | 'reason'> = {}): string {
 	if (!end) {
 		return reason ?? t('Its fix was not tried. Run `quorum fix` again.');
 	}

@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { isMasked } from '../../base/masks.ts';
 import { applyEdits } from '../../config/parse/index.ts';
 import type { FileChange, SettingEdit } from '../../model/changes/file-change.ts';
+import { toLineEdits } from './old-lines.ts';
 import type { Edits } from './settings/file-setting.ts';
 import { readFileSettings } from './settings/read-settings.ts';
 import { insertField } from './settings/yaml-settings.ts';
@@ -13,7 +14,7 @@ type FileEdits = Pick<FileChange, 'path' | 'component' | 'edits'>;
 export function applyFileChange(change: FileEdits, text: string): string {
 	const result = tryFileChange(change, text);
 	if (result === undefined) {
-		const names = change.edits.map(({ name }) => name).join(', ');
+		const names = change.edits.map(edit => (edit.kind === 'lines' ? t('line {0}', edit.line) : edit.name)).join(', ');
 		throw new ExpectedError(
 			t('Cannot change {0} in {1}: the file is not as it was in the diagnosis. Diagnose again.', names, change.path),
 		);
@@ -24,10 +25,12 @@ export function applyFileChange(change: FileEdits, text: string): string {
 /** `applyFileChange`, but undefined if the text does not fit. */
 export function tryFileChange(change: FileEdits, text: string): string | undefined {
 	// From the end, so that no edit moves the line of a later one.
-	const rank = (edit: SettingEdit): number => ('line' in edit ? 2 * edit.line + Number(edit.kind === 'add') : 0);
+	const rank = (edit: FileChange['edits'][number]): number =>
+		'line' in edit ? 2 * edit.line + Number(edit.kind === 'add') : 0;
 	let result = text;
 	for (const edit of change.edits.toSorted((a, b) => rank(b) - rank(a))) {
-		const edits = toTextEdits(edit, change, result)?.toSorted((a, b) => a.start - b.start);
+		const found = edit.kind === 'lines' ? toLineEdits(edit, result) : toTextEdits(edit, change, result);
+		const edits = found?.toSorted((a, b) => a.start - b.start);
 		if (!edits) {
 			return undefined;
 		}

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { Step } from '../../model/action.ts';
-import type { FileChange, SettingEdit } from '../../model/changes/file-change.ts';
+import type { FileChange } from '../../model/changes/file-change.ts';
 import type { HostComponent } from '../../model/host.ts';
 import type { Machine } from '../analysis/machine.ts';
 import { byHand, endOldProcess, reloadUnits, run, startAgain, starting, unitOf } from '../analysis/steps.ts';
@@ -34,8 +34,10 @@ function restartAfterEdit(one: HostComponent, machine: Machine, isMember: boolea
 	return [...startAgain(one, machine), ...(holdsPorts && isNeededByKubelet ? endOldProcess(one, machine) : [])];
 }
 
-function describeEdit(edit: SettingEdit, path: string): string {
+function describeEdit(edit: FileChange['edits'][number], path: string): string {
 	switch (edit.kind) {
+		case 'lines':
+			return t('Put back the earlier lines at {0}.', `${path}:${edit.line}`);
 		case 'rename':
 			return t('Rename `{0}` to `{1}` in {2}.', edit.name, edit.to, `${path}:${edit.line}`);
 		case 'set':
@@ -54,6 +56,7 @@ function describeEdit(edit: SettingEdit, path: string): string {
 function describeOrigin(origin: FileChange['origin']): string {
 	return {
 		spelling: '',
+		'earlier-state': '',
 		'other-nodes': t('The value is from the nodes where it works.'),
 		'member-list': t('The value is from the member list.'),
 		'own-files': t('The value is from the other settings and files of this host.'),

@@ -15,7 +15,7 @@ export default hostCheck({
 		const { blockingRules = [] } = machine.state;
 		const server = componentIn(machine.state, 'kube-apiserver');
 		const port = server?.flags['secure-port'] ?? '6443';
-		const rules = blockingRules.filter(rule => rule.includes(`--dport ${port} `));
+		const rules = blockingRules.filter(rule => !rule.startsWith('FORWARD') && rule.includes(`tcp --dport ${port} `));
 		if (server && server.health?.outcome !== 'ok' && rules.length > 0) {
 			const text = t(
 				'Unless this node was cut off on purpose, delete the rules, also from the file or tool that sets them.',

@@ -11,6 +11,7 @@ type Machine = Pick<
 	| 'swaps'
 	| 'cgroupVersion'
 	| 'addresses'
+	| 'routes'
 	| 'listeners'
 	| 'isClockSynchronized'
 >;
@@ -46,9 +47,24 @@ export function machineOf(facts: HostFacts): Machine {
 			.map(line => line.split(/\s/, 1).join('')),
 		cgroupVersion: cgroups === undefined ? undefined : cgroups === 'cgroup2' ? 2 : 1,
 		addresses: addressesOf(facts),
+		routes: readRoutes(facts.get('routes')),
 		listeners: linesOf(facts.get('listeners')).flatMap(listenerOf),
 		isClockSynchronized: synchronized === undefined ? undefined : synchronized === 'yes',
 	});
+}
+
+/** A router has a route for each network that it knows. */
+const maxRoutes = 6000;
+
+function readRoutes(text: string | undefined): HostState['routes'] {
+	const routes = linesOf(text).map(line => {
+		const refusal = /^(?:blackhole|unreachable|prohibit)\b/.exec(line)?.[0];
+		const [to = '', ...words] = line.split(' ').slice(refusal ? 1 : 0);
+		const after = (word: string): string | undefined =>
+			words.includes(word) ? words[words.indexOf(word) + 1] : undefined;
+		return defined({ to, via: after('via'), device: after('dev'), refusal });
+	});
+	return text === undefined || routes.length > maxRoutes ? undefined : routes;
 }
 
 function readCpu(text: string): HostState['cpu'] {

@@ -94,6 +94,7 @@ survey)
 	put swaps </proc/swaps
 	cut -d ' ' -f 1-4 /proc/mounts | grep -v '^overlay /.' | put mounts
 	out=$(ip -o addr) && say addresses "$out"
+	out=$(ip -4 route) && printf '%s\n' "$out" | awk '$1 ~ "^[a-z]|/"' | head -n 6001 | put routes
 	out=$(ss -ltnp) && say listeners "$out"
 	out=$(dmesg) && printf '%s\n' "$out" | grep 'Killed process' | tail -n 100 | put kills ;;
 service)

@@ -25,7 +25,7 @@ kernel)
 	grep -HE '^[[:space:]]*-?net[./]ipv4[./]ip_forward[[:space:]]*=' /usr/lib/sysctl.d/*.conf /run/sysctl.d/*.conf /etc/sysctl.d/*.conf /etc/sysctl.conf |
 		head -n 50 | while IFS=: read -r f line; do echo "$(basename "$f") $(readlink -f "$f") $(echo "$line" | sed 's/.*=//' | tr -cd 0-9)"; done | put "sysctl $p" ;;
 firewall)
-	iptables-save -c | awk '/^\*/ { on = $1 == "*filter" } !on || $3 !~ /^(INPUT|OUTPUT)$/ || over[$3] { next }
+	iptables-save -c | awk '/^\*/ { on = $1 == "*filter" } !on || $3 !~ /^(INPUT|OUTPUT|FORWARD)$/ || over[$3] { next }
 		/ -j (DROP|REJECT)/ { if ($1 != "[0:0]") print; next } !/ -j KUBE-/ || / -j KUBE-ROUTER/ { over[$3] = 1 }' | head -n 50 | put "$q" ;;
 digests | keys)
 	has sha256sum || exit 0
@@ -72,8 +72,9 @@ const systemFiles = [
 /** The same, with content that is usually equal on all nodes. */
 const equalSystemFiles = ['/etc/resolv.conf', '/etc/containerd/certs.d/*/hosts.toml', '/etc/containerd/conf.d/*.toml'];
 
-/** A rule without a condition other than a port. */
-const plainRule = /(?<=^\S{1,50} -A )\w+ -p tcp -m tcp --dport \d+ -j (?:DROP|REJECT --reject-with [\w-]+)$/;
+/** A rule without a condition, or with only a port. */
+const plainRule =
+	/(?<=^\S{1,50} -A )\w+(?: -p (?:tcp -m tcp|udp -m udp) --dport \d+)? -j (?:DROP|REJECT --reject-with [\w-]+)$/;
 
 /** Flags whose files have keys that all control plane nodes share. */
 const sharedKeyFlag =
@@ -120,12 +121,10 @@ export function readStamps(
 		return path === undefined || value === undefined ? [] : [[path, value.replaceAll('\t', ' ')] as const];
 	});
 	const isForwardingOff = kernel.some(([path, value]) => path.endsWith('/ip_forward') && value === '0');
-	const isServer = components.some(({ component }) => component === 'kube-apiserver');
-	const blockingRules = linesOf(isServer ? facts.ask('firewall', 'host') : undefined).flatMap(
-		line => plainRule.exec(line)?.[0] ?? [],
-	);
+	const firewall = facts.ask('firewall', 'host');
+	const blockingRules = linesOf(firewall).flatMap(line => plainRule.exec(line)?.[0] ?? []);
 	return {
-		...(blockingRules.length > 0 && { blockingRules }),
+		...(firewall !== undefined && { blockingRules }),
 		...(stamps.length > 0 && { stamps }),
 		...(kernel.length > 0 && { kernel: Object.fromEntries(kernel) }),
 		...(isForwardingOff && { forwardingFiles: parseForwardingFiles(facts.get('sysctl', 'host')) }),

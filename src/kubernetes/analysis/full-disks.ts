@@ -5,6 +5,7 @@ import { machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { byHand } from '../../host/analysis/steps.ts';
 import { findWidestMount } from '../../host/analysis/widest-mount.ts';
 import type { Step } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
 import type { FileSystem, HostReply } from '../../model/host.ts';
 
 export interface FullDisks {
@@ -20,7 +21,7 @@ export function findFullDisks(hosts: readonly HostReply[], nodes: readonly strin
 		.filter(({ state }) => nodes.includes(state.nodeName ?? ''))
 		.flatMap(machine => {
 			const watched = machine.state.disks.filter(({ folders }) => folders.some(each => isWatched(each, machine)));
-			const [disk] = watched.toSorted((a, b) => Math.min(...listFreeShares(a)) - Math.min(...listFreeShares(b)));
+			const [disk] = watched.toSorted(byFreeShare);
 			return disk ? [{ machine, disk: { ...disk, mountPoint: findWidestMount(disk, machine.state) } }] : [];
 		});
 	if (found.length < nodes.length) {
@@ -50,21 +51,36 @@ export function findFullDisks(hosts: readonly HostReply[], nodes: readonly strin
 	};
 }
 
+/** The same from the kubelets, which do not say where their file systems are mounted. */
+export function describeKubeletDisks(kubelets: Facts['kubeletAccess'], nodes: readonly string[]): string | undefined {
+	const clauses = nodes.flatMap(name => {
+		const [disk] = (kubelets.find(({ node }) => node === name)?.disks ?? []).toSorted(byFreeShare);
+		return disk ? [describeDisk({ name }, { ...disk, mountPoint: disk.name })] : [];
+	});
+	return clauses.length === nodes.length ? t('the kubelet reports DiskPressure: {0}', namesOf(clauses)) : undefined;
+}
+
+type Sizes = Pick<FileSystem, 'availableBytes' | 'totalBytes' | 'inodes'>;
+
+function byFreeShare(a: Sizes, b: Sizes): number {
+	return Math.min(...listFreeShares(a)) - Math.min(...listFreeShares(b));
+}
+
 /** The kubelet watches its own folder and that of the images. A host also lists these others. */
 function isWatched(folder: string, { state }: Machine): boolean {
 	return !['/', '/var/log', '/run', '/etc/kubernetes', state.etcdData?.path].includes(folder);
 }
 
-function listFreeShares({ availableBytes, totalBytes, inodes }: FileSystem): [bytes: number, inodes: number] {
+function listFreeShares({ availableBytes, totalBytes, inodes }: Sizes): [bytes: number, inodes: number] {
 	return [availableBytes / totalBytes, inodes ? inodes.available / inodes.total : 1];
 }
 
-function lacksInodes(disk: FileSystem): boolean {
+function lacksInodes(disk: Sizes): boolean {
 	const [bytes, inodes] = listFreeShares(disk);
 	return inodes < bytes;
 }
 
-function describeDisk({ name }: Machine, disk: FileSystem): string {
+function describeDisk({ name }: Pick<Machine, 'name'>, disk: Sizes & Pick<FileSystem, 'mountPoint'>): string {
 	const { mountPoint, availableBytes, totalBytes, inodes } = disk;
 	return inodes && lacksInodes(disk)
 		? t('the file system {0} on {1} has {2} of {3} inodes free', mountPoint, name, inodes.available, inodes.total)

@@ -19,6 +19,7 @@ const recordedFields = namesIn(`
 	minAvailable maxUnavailable maxSurge schedule time before startedAt finishedAt certificatesExpiryDate retryPeriod
 	minHealthyPeriod timeout nodeStartupTimeout maxUnhealthy unhealthyRange unhealthyLessThanOrEqualTo unhealthyInRange
 	mountPath subPath hostPath.path spec.location lastErrors.description nonResourceURLs sideEffects topologyKey
+	sessionAffinity ipFamilies namespaces scopes ipBlock.cidr ipBlock.except
 	metadata.rebuiltFrom printed.ready printed.restarts taint.key taint.value taints.key taints.value tolerations.key tolerations.value
 	matchExpressions.key matchExpressions.values configMapKeyRef.key secretKeyRef.key items.key
 `);
@@ -68,7 +69,10 @@ export function recordedObject(object: KubeObject): KubeObject {
 	const isComponent = staticComponents.some(each => each === componentOf(object)) || etcdPodsIn([object]).length > 0;
 	const group = object.apiVersion.slice(0, Math.max(0, object.apiVersion.indexOf('/')));
 	const isKnown = knownGroups.has(group) || /\.(?:x-)?k8s\.io$/.test(group);
-	const textAt = (text: string, path: readonly string[]): string => {
+	const textAt = (text: string, whole: readonly string[]): string => {
+		// A ControllerRevision has a pod template as its data.
+		const isTemplate = object.kind === 'ControllerRevision' && whole.slice(0, 3).join() === 'data,spec,template';
+		const path = isTemplate ? whole.slice(1) : whole;
 		const [field = '', parent = ''] = path.toReversed();
 		if (/^(?:initC|c)ontainers$/.test(parent) && (field === 'command' || field === 'args')) {
 			return isComponent ? text : (text.match(snapshotWords)?.join(' ') ?? removed);

@@ -2,6 +2,7 @@ import { pause } from '../../engine/check.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Problem, Severity } from '../../model/finding.ts';
 import { wantsNoPods } from './applications/idle-service.ts';
+import type { Named } from './lookup.ts';
 import { lacksPods, readyPodsOf } from './recovery.ts';
 import { containersOf } from './pods.ts';
 import { called, problemWith } from './problem.ts';
@@ -43,6 +44,15 @@ const referenced = {
 >;
 
 export type ReferencedFact = keyof typeof referenced;
+
+/** The objects that a pod with this spec needs. */
+export function listReferences(spec: Json | undefined, namespace: string | undefined): Named[] {
+	return Object.entries(referenced).flatMap(([fact, { kind, namesIn }]) => {
+		// The keys of the table are names of resources.
+		const scope = kubernetesResources[fact as ReferencedFact].namespaced ? namespace : undefined;
+		return namesIn(spec).flatMap(name => (name === undefined ? [] : [{ kind, namespace: scope, name }]));
+	});
+}
 
 /** References of pod templates to objects that do not exist. */
 export function* missingReferences<F extends ReferencedFact>(

@@ -28,16 +28,17 @@ export function readObject(value: unknown, apiVersion = '', kind = ''): KubeObje
 	return withoutNull(whole) as unknown as KubeObject;
 }
 
-/** ConfigMaps and Secrets are listed as `PartialObjectMetadata`. */
-const configuringKind =
-	/^(?:\w+WebhookConfiguration|APIService|(?:Cluster)?Role(?:Binding)?|NetworkPolicy|Deployment|DaemonSet|PartialObjectMetadata)$/;
+/** Controllers write these, and there are many of them. */
+const derivedKind =
+	/^(?:Pod|Event|Lease|ReplicaSet|ControllerRevision|Job|EndpointSlice|NodeMetrics|VolumeAttachment)$/;
 /** Their writes follow from those of others, or from their own start. */
-const controlPlaneManagers = ['kube-apiserver', 'kube-controller-manager', 'clusterrole-aggregation-controller'];
+const controlPlaneManagers =
+	/^(?:kube-apiserver|kube-controller-manager|clusterrole-aggregation-controller|api-priority-and-fairness-.*)$/;
 
-/** `readObject` for the lists of a diagnosis. An object that configures others keeps who changed it last, and when. */
+/** `readObject` for the lists of a diagnosis. An object that people write keeps who changed it last, and when. */
 export function readListedObject(value: unknown, apiVersion = '', kind = ''): KubeObject | undefined {
 	const object = readObject(value, apiVersion, kind);
-	const metadata = object && configuringKind.test(object.kind) && isObject(value) ? value['metadata'] : undefined;
+	const metadata = object && !derivedKind.test(object.kind) && isObject(value) ? value['metadata'] : undefined;
 	const entries: unknown = isObject(metadata) ? metadata['managedFields'] : undefined;
 	if (!object || !Array.isArray(entries)) {
 		return object;
@@ -47,7 +48,7 @@ export function readListedObject(value: unknown, apiVersion = '', kind = ''): Ku
 		.flatMap(({ manager, time, subresource }) =>
 			typeof manager === 'string' && typeof time === 'string' && subresource !== 'status' ? [{ manager, time }] : [],
 		)
-		.filter(({ manager }) => !controlPlaneManagers.includes(manager))
+		.filter(({ manager }) => !controlPlaneManagers.test(manager))
 		.sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
 	return lastChange ? { ...object, metadata: { ...object.metadata, lastChange } } : object;
 }

@@ -1,9 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { allNamesOf, namesOf } from '../../base/name-list.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
 import { kubectl, type Call, type ManualStep, type Step } from '../../model/action.ts';
-import type { FieldValue, ObjectChange, RoleRule, RoleSubject } from '../../model/changes/object-change.ts';
+import type { ObjectChange, RoleSubject } from '../../model/changes/object-change.ts';
 import type { YamlPath } from '../../model/finding.ts';
-import { referenceOf } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, referenceOf, type Json } from '../../model/kubernetes.ts';
 import { lookUp, type Lists, type Named } from '../analysis/lookup.ts';
 import { kindAndName } from '../analysis/managers/manager-words.ts';
 import { maxJoined, onObject, retryAnnotation, retryCreation, scopeOf } from './object-steps.ts';
@@ -64,7 +65,9 @@ export function describeObjectChange(change: ObjectChange): string {
 		case 'create-role':
 			return t('Create {0} with its default rules', name);
 		case 'create-binding':
-			return t('Create {0} for {1}', name, kindAndName(change.subject));
+			return t('Create {0} for {1}', name, allNamesOf(change.subjects.map(kindAndName)));
+		case 'delete-object':
+			return t('Delete {0}', name);
 		case 'create-account':
 			return t('Create {0} as kubeadm does', name);
 		case 'retry':
@@ -83,19 +86,22 @@ export function formatPath(path: YamlPath): string {
 	return path.map((step, index) => (typeof step === 'number' ? `[${step}]` : index > 0 ? `.${step}` : step)).join('');
 }
 
-function showValue(value: FieldValue): string {
-	return typeof value === 'object'
-		? Object.entries(value)
-				.map(entry => entry.join('='))
-				.join(',')
-		: String(value);
+function showValue(value: Json | undefined): string {
+	if (typeof value !== 'object') {
+		return value === undefined ? t('(not set)') : String(value);
+	}
+	const entries = jsonEntriesOf(value);
+	const isFlat = entries.length > 0 && entries.every(([, each]) => typeof each !== 'object');
+	return isFlat ? entries.map(entry => entry.join('=')).join(',') : wholeMessage(JSON.stringify(value), maxValueLength);
 }
 
-/** A field before and after a change. */
+const maxValueLength = 200;
+
+/** A field before and after a change. A missing value is not set. */
 export interface ChangedField {
 	readonly path: YamlPath;
-	readonly from: FieldValue | readonly (RoleRule | RoleSubject)[];
-	readonly to: ChangedField['from'];
+	readonly from?: Json | undefined;
+	readonly to?: Json | undefined;
 }
 
 export type FieldChange = Extract<ObjectChange, { kind: 'patch-object' | 'add-rules' | 'add-subject' }>;
@@ -110,9 +116,18 @@ export function listChangedFields(change: FieldChange, isUndo: boolean): Changed
 	return fields.map(({ path, from, to }) => (isUndo ? { path, from: to, to: from } : { path, from, to }));
 }
 
-/** The path of a JSON patch. No field of a change has a slash or a tilde in its name. */
+/** The path of a JSON patch. */
 export function pointerOf(path: YamlPath): string {
-	return `/${path.join('/')}`;
+	return path.map(step => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+}
+
+/** The operation of a JSON patch for a field that has its old value. */
+export function toOperation({ path, from, to }: ChangedField): Json {
+	// The API server stores no empty list.
+	const isSet = from !== undefined && !(Array.isArray(from) && from.length === 0);
+	return to === undefined
+		? { op: 'remove', path: pointerOf(path) }
+		: { op: isSet ? 'replace' : 'add', path: pointerOf(path), value: to };
 }
 
 export function listChangeCalls(change: ObjectChange): Call[] {
@@ -131,10 +146,12 @@ export function listChangeCalls(change: ObjectChange): Call[] {
 		case 'create-role':
 			return createRole(change);
 		case 'create-binding': {
-			const { kind, namespace, name } = change.subject;
-			const subject = kind === 'ServiceAccount' ? `--serviceaccount=${namespace}:${name}` : `--user=${name}`;
-			return [kubectl('create', 'clusterrolebinding', object.name, `--clusterrole=${change.role}`, subject)];
+			const kind = object.kind.toLowerCase();
+			const flags = [`--${kind.replace('binding', '')}=${change.role}`, ...change.subjects.map(toSubjectFlag)];
+			return [kubectl(...scopeOf(object.namespace), 'create', kind, object.name, ...flags)];
 		}
+		case 'delete-object':
+			return [onObject('delete', object)];
 		case 'create-account':
 			return [kubectl(...scopeOf(object.namespace), 'create', 'serviceaccount', object.name)];
 		case 'retry':
@@ -142,8 +159,15 @@ export function listChangeCalls(change: ObjectChange): Call[] {
 	}
 }
 
+function toSubjectFlag({ kind, namespace, name }: RoleSubject): string {
+	return `--${kind.toLowerCase()}=${kind === 'ServiceAccount' ? `${namespace}:${name}` : name}`;
+}
+
+/** None if kubectl needs a file for it. */
 export function listUndoCalls(change: ObjectChange): Call[] {
 	switch (change.kind) {
+		case 'delete-object':
+			return [];
 		case 'roll-back':
 			return [onObject(['rollout', 'undo'], change.object)];
 		case 'create-role':
@@ -157,16 +181,12 @@ export function listUndoCalls(change: ObjectChange): Call[] {
 	}
 }
 
-function patchCall({ object }: ObjectChange, operations: readonly object[]): Call {
+function patchCall({ object }: ObjectChange, operations: readonly unknown[]): Call {
 	return onObject('patch', object, '--type=json', `--patch=${JSON.stringify(operations)}`);
 }
 
 function replaceFields(change: FieldChange, isUndo: boolean): Call {
-	const fields = listChangedFields(change, isUndo);
-	return patchCall(
-		change,
-		fields.map(({ path, to }) => ({ op: 'replace', path: pointerOf(path), value: to })),
-	);
+	return patchCall(change, listChangedFields(change, isUndo).map(toOperation));
 }
 
 /** The API server stores no empty list, so there is nothing to append to. */
@@ -184,7 +204,15 @@ function createRole(change: Extract<ObjectChange, { kind: 'create-role' }>): Cal
 	const qualified = [[resource, apiGroups[0]].filter(Boolean).join('.'), ...subresource].join('/');
 	const names = resourceNames.map(name => `--resource-name=${name}`);
 	return [
-		kubectl('create', 'clusterrole', object.name, `--verb=${verbs[0]}`, `--resource=${qualified}`, ...names),
+		kubectl(
+			...scopeOf(object.namespace),
+			'create',
+			object.kind.toLowerCase(),
+			object.name,
+			`--verb=${verbs[0]}`,
+			`--resource=${qualified}`,
+			...names,
+		),
 		patchCall(change, [{ op: 'replace', path: '/rules', value: rules }]),
 	];
 }

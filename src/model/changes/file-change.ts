@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { number, text, type Infer } from '../../base/schema.ts';
+import { number, text, texts, type Infer } from '../../base/schema.ts';
 import { path } from '../yaml-path.ts';
 
 /** `line` starts at 1. `was` is the value that the file must still have; it is missing if that is masked. */
@@ -18,6 +18,16 @@ const settingEdit = v.variant('kind', [
 	v.object({ kind: v.literal('remove'), ...site, was }),
 ]);
 
+/** Replaces the masked lines `was` from `line` on. `above` is the line before them. */
+export type LinesEdit = Infer<typeof linesEdit>;
+const linesEdit = v.object({
+	kind: v.literal('lines'),
+	line: number,
+	above: v.exactOptional(text),
+	was: texts,
+	lines: texts,
+});
+
 /** Edits a configuration file of a host, and restarts the component that reads it. */
 export type FileChange = Infer<typeof fileChangeShape>;
 export const fileChangeShape = v.object({
@@ -26,7 +36,7 @@ export const fileChangeShape = v.object({
 	host: text,
 	path: text,
 	component: text,
-	edits: v.array(settingEdit),
+	edits: v.array(v.variant('kind', [settingEdit, linesEdit])),
 	/** Where the new value is from. `own-files`: other settings and files of this host. */
-	origin: v.picklist(['spelling', 'other-nodes', 'member-list', 'own-files', 'kubeadm', 'default']),
+	origin: v.picklist(['spelling', 'other-nodes', 'member-list', 'own-files', 'kubeadm', 'default', 'earlier-state']),
 });

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import { number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
+import { json } from '../shapes/kube-object-shape.ts';
 import { path } from '../yaml-path.ts';
 
 const object = v.object({ apiVersion: text, kind: text, name: text, namespace: v.exactOptional(text) });
 /** The UID keeps a change away from another object with the same name. */
 const existing = { object, uid: text };
 
-/** A port, a protocol, a name or a selector. None of them is a secret. */
-export type FieldValue = Infer<typeof value>;
-const value = v.union([text, number, textsByName]);
+/** A value that a recording would keep, and so no secret. */
+const value = json;
 
 export type RoleRule = Infer<typeof roleRuleShape>;
 export const roleRuleShape = v.object({
@@ -31,7 +31,8 @@ export type ObjectPatch = Infer<typeof patch>;
 const patch = v.object({
 	kind: v.literal('patch-object'),
 	...existing,
-	edits: v.array(v.object({ path, from: value, to: value })),
+	/** A missing value is a field that is not set. */
+	edits: v.array(v.object({ path, from: v.exactOptional(value), to: v.exactOptional(value) })),
 	/** Other fields that the edits rely on, such as the name of the container at an index. */
 	expects: v.array(v.object({ path, value })),
 });
@@ -69,7 +70,10 @@ export const objectChangeShape = v.variant('kind', [
 		subject: roleSubjectShape,
 	}),
 	v.object({ kind: v.literal('create-role'), object, rules: v.array(roleRuleShape) }),
-	v.object({ kind: v.literal('create-binding'), object, role: text, subject: roleSubjectShape }),
+	/** A RoleBinding refers to a Role. */
+	v.object({ kind: v.literal('create-binding'), object, role: text, subjects: v.array(roleSubjectShape) }),
+	/** With all that Undo needs to create it again. */
+	v.object({ kind: v.literal('delete-object'), ...existing, spec: value, labels: v.exactOptional(textsByName) }),
 	v.object({ kind: v.literal('create-account'), object }),
 	retry,
 ]);

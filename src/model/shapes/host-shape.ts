@@ -153,6 +153,15 @@ const listener = v.object({
 	program: v.exactOptional(text),
 });
 
+/** An IPv4 route of the main table. `to` is a subnet, or `default`. `refusal` is set if it ends its packets, as `blackhole` does. */
+export type Route = Infer<typeof route>;
+const route = v.object({
+	to: text,
+	via: v.exactOptional(text),
+	device: v.exactOptional(text),
+	refusal: v.exactOptional(text),
+});
+
 /** A time in which a log has the same kind of line again and again. */
 export type Episode = Infer<typeof episode>;
 const episode = v.object({
@@ -199,6 +208,8 @@ const state = v.object({
 	cgroupVersion: v.exactOptional(v.picklist([1, 2])),
 	/** Of all interfaces, without prefix length. */
 	addresses: texts,
+	/** Without those that lead to single addresses, such as a pod. Missing if they were not read, or are too many. */
+	routes: v.exactOptional(v.array(route)),
 	/** Host names in the server URLs of kubeconfigs and of etcd, as the host resolves them; no address if it cannot. */
 	names: v.array(v.object({ name: text, addresses: texts })),
 	/** Listening TCP sockets. */
@@ -219,7 +230,7 @@ const state = v.object({
 	access: v.exactOptional(v.array(serviceAccess)),
 	/** Missing manifests of this node that were moved to the folder above that of the kubelet. */
 	parkedManifests: v.exactOptional(texts),
-	/** On a control plane node: the rules of iptables that have stopped packets to a TCP port, if no rule before them can accept any. */
+	/** The rules of iptables that have stopped all packets or those to a port, if no rule before them can accept any. */
 	blockingRules: v.exactOptional(texts),
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),

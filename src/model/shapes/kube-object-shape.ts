@@ -4,6 +4,9 @@ import { flag, number, text, texts, textsByName, type Infer } from '../../base/s
 /** A value in an object. `null` is removed on reading: Kubernetes treats it like a missing field. */
 export type Json = boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
 
+/** Its content is not validated: it comes from a parser of JSON. */
+export const json: v.GenericSchema<Json> = v.custom<Json>(value => value !== undefined && value !== null);
+
 export type KubeOwner = Infer<typeof owner>;
 const owner = v.object({
 	apiVersion: text,

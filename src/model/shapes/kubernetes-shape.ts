@@ -108,6 +108,15 @@ const podLog = v.object({
 	failure: v.exactOptional(v.object({ kind: v.picklist(['silent', 'rejected']), message: text })),
 });
 
+/** `name` is `nodefs` or `imagefs`, as in the eviction thresholds. */
+export type KubeletDisk = Infer<typeof kubeletDisk>;
+const kubeletDisk = v.object({
+	name: text,
+	totalBytes: number,
+	availableBytes: number,
+	inodes: v.exactOptional(v.object({ total: number, available: number })),
+});
+
 /** Facts from one API server, and about the connection to its etcd. */
 export type KubernetesFacts = Infer<v.ObjectSchema<typeof kubernetesShapes, undefined>>;
 export const kubernetesShapes = {
@@ -140,8 +149,18 @@ export const kubernetesShapes = {
 	podLogs: v.array(podLog),
 	/** The recent errors and warnings of running pods of the control plane and its add-ons. */
 	systemLogs: v.array(podLog),
-	/** The settings that decide who can use the API of some kubelets, by their flags. */
-	kubeletAccess: v.array(v.object({ node: text, settings: textsByName })),
+	/** What some kubelets serve about themselves. */
+	kubeletAccess: v.array(
+		v.object({
+			node: text,
+			/** Those that decide who can use its API, by their flags. */
+			settings: textsByName,
+			/** The known fields of its configuration, by their paths. */
+			config: v.exactOptional(textsByName),
+			/** Only under DiskPressure. */
+			disks: v.exactOptional(v.array(kubeletDisk)),
+		}),
+	),
 	/** Whether the user was denied the lists of nodes, pods and namespaces. */
 	listAccess: v.object({ isDenied: flag }),
 	/** Identity of the cluster, and how its etcd was reached. */

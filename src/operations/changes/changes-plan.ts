@@ -3,12 +3,15 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
+import { listFailures } from '../../engine/failures.ts';
 import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts';
 import type { Change } from '../../model/changes/change.ts';
 import { isOfChange } from '../../model/changes/find-changes.ts';
+import type { Guess } from '../../model/states/suspect-change.ts';
 import type { Plan } from '../plan.ts';
 import { clusterOfRun } from './cluster-of-run.ts';
 import { changeKey, faultOf, readBaseline } from './compare-runs.ts';
+import type { Fault } from './diagnosis-shape.ts';
 import { nameCause } from './judge-trial.ts';
 import type { ChangeContext, ChangeRequest, PreparedChanges } from './request.ts';
 import { routeOf } from './route.ts';
@@ -35,29 +38,51 @@ export function findRequestedCause(
 	return found;
 }
 
+/** What a guess is to cure, as this diagnosis shows it. */
+function findGuessedFault({ signs, putBack }: Guess, run: Pick<Run, 'report'>): Fault {
+	const failures = listFailures(explain(run.report)).filter(each => each.signs.some(sign => signs.includes(sign)));
+	const [because] = failures[0]?.texts ?? [];
+	if (because === undefined) {
+		throw new ExpectedError(t('A new diagnosis no longer shows the fault. No changes were made. Diagnose again.'));
+	}
+	const changes = putBack.changes.map(changeKey);
+	return { cause: '', because: because.replace(/[.。]$/, ''), changes, signs: failures[0]?.signs ?? [] };
+}
+
+function describeGuess({ entry, putBack: { warning } }: Guess): string[] {
+	return [
+		t('This is a guess. Quorum does not know that this change is the cause: {0}.', entry.text),
+		t('If putting it back does not cure the fault, the plan restores the present state.'),
+		...(warning === undefined ? [] : [t('Warning: {0}', warning)]),
+	];
+}
+
 export interface ChangesToPlan {
 	readonly changes: Requested;
+	readonly guess?: Guess | undefined;
 	readonly cause: ExplainedCause | undefined;
 	readonly prepared: readonly PreparedChanges[];
 	readonly createdAt: number;
 }
 
 export function planOfChanges(
-	{ changes, cause, prepared, createdAt }: ChangesToPlan,
+	{ changes, cause, guess, prepared, createdAt }: ChangesToPlan,
 	{ planId, target, run }: ChangeContext,
 ): Plan {
 	const hosts = new Map(prepared.flatMap(each => each.hosts).map(host => [host.name, host]));
 	const diffs = prepared.flatMap(each => each.diffs);
 	const known = withoutTexts(changes);
+	const fault = cause ? faultOf(cause, known) : guess && findGuessedFault(guess, run);
+	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
 	return {
 		id: planId,
-		title: titleOf(changes),
+		title: guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes),
 		cluster: clusterOfRun(run, target),
 		...(hosts.size > 0 && { hosts: [...hosts.values()] }),
 		createdAt,
-		notes: [...new Set([...(cause ? describeFix(cause, known) : []), ...prepared.flatMap(each => each.notes)])],
+		notes: [...new Set([...reasons, ...prepared.flatMap(each => each.notes)])],
 		...(diffs.length > 0 && { diffs }),
-		diagnosis: { route: routeOf(target), baseline: readBaseline(run), ...(cause && { fault: faultOf(cause, known) }) },
+		diagnosis: { route: routeOf(target), baseline: readBaseline(run), ...(fault && { fault }) },
 		steps: stepsOfTrials(prepared.flatMap(each => each.trials)),
 		losses: [],
 	};
@@ -73,6 +98,21 @@ function describeFix(cause: ExplainedCause, changes: readonly Change[]): string[
 	const steps = cause.steps.filter(step => step.changes?.some(change => keys.includes(changeKey(change))));
 	const warnings = cause.steps.filter(isOfChange).flatMap(({ warning }) => warning ?? []);
 	return [nameCause(cause), ...steps.map(({ text }) => text), ...warnings.map(warning => t('Warning: {0}', warning))];
+}
+
+function nameSubjects(changes: readonly Change[]): string {
+	const list = (names: readonly string[]): string => namesOf([...new Set(names)]);
+	const hosts = changes.flatMap(change => ('host' in change ? change.host : []));
+	const names = changes.flatMap(change =>
+		'object' in change
+			? kindAndName(change.object)
+			: 'path' in change
+				? change.path
+				: 'name' in change
+					? change.name
+					: [],
+	);
+	return hosts.length === 0 ? list(names) : t('{0} on {1}', list(names), list(hosts));
 }
 
 function titleOf(changes: Requested): string {

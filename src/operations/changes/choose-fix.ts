@@ -1,17 +1,21 @@
+import type { Run } from '../../app/diagnosis.ts';
 import { t } from '../../base/localize.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
 import { mayBeOnPurpose } from '../../host/changes/machine-work.ts';
+import { isOptionalForKubeadm } from '../../kubernetes/analysis/roles/kubeadm-roles.ts';
 import { findFix, type Fix } from '../../model/changes/find-fix.ts';
+import { listGuesses, type Guess } from '../../model/states/suspect-change.ts';
 import { isIrreversible } from '../irreversible.ts';
 import type { Plan } from '../plan.ts';
 import { changeKey } from './compare-runs.ts';
+import { nameCause } from './judge-trial.ts';
 
-export interface OfferedFix {
-	readonly cause: ExplainedCause;
+/** What cures a cause, or else what puts back a change that is suspected. */
+export type OfferedFix = {
 	readonly fix: Fix;
 	/** One for each change or plan. A run tries each only once. */
 	readonly keys: readonly string[];
-}
+} & ({ readonly cause: ExplainedCause; readonly guess?: never } | { readonly guess: Guess; readonly cause?: never });
 
 /** Without a person, a run stops after this many plans. */
 export const maxUnattended = 5;
@@ -25,6 +29,18 @@ export function listFixes(causes: readonly ExplainedCause[]): OfferedFix[] {
 	});
 }
 
+export function listPutBacks(run: Pick<Run, 'changes'>): OfferedFix[] {
+	return listGuesses(run).map(guess => {
+		const fix = { kind: 'changes', changes: guess.putBack.changes } as const;
+		return { guess, fix, keys: keysOf(fix) };
+	});
+}
+
+/** Why Quorum offers it, as a sentence. */
+export function describeOffer({ cause, guess }: OfferedFix): string {
+	return cause ? nameCause(cause) : t('A guess: {0}.', guess.entry.text);
+}
+
 function keysOf(fix: Fix): string[] {
 	if (fix.kind === 'changes') {
 		return fix.changes.map(changeKey);
@@ -34,6 +50,9 @@ function keysOf(fix: Fix): string[] {
 
 /** Why an approval in advance does not cover this plan. Undefined if it does. */
 export function whyOwnApproval({ cause, fix }: OfferedFix, { steps, losses }: Plan): string | undefined {
+	if (!cause) {
+		return t('It is only a guess.');
+	}
 	const isFinal = steps.some(
 		step => isIrreversible(step) || (step.action.kind === 'etcd' && /^(member-|compact)/.test(step.action.call.name)),
 	);
@@ -47,8 +66,8 @@ export function whyOwnApproval({ cause, fix }: OfferedFix, { steps, losses }: Pl
 	if (fix.kind !== 'changes') {
 		return cause.certainty === 'proved' ? undefined : t('The cause is not proved.');
 	}
-	const isDeliberate = fix.changes.some(
-		change => 'host' in change && change.kind !== 'edit-file' && mayBeOnPurpose(change),
+	const isDeliberate = fix.changes.some(change =>
+		'host' in change ? change.kind !== 'edit-file' && mayBeOnPurpose(change) : isOptionalForKubeadm(change.object),
 	);
 	return isDeliberate ? t('Someone may have set up the present state on purpose.') : undefined;
 }

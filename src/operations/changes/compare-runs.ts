@@ -1,6 +1,7 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { isOfApplications } from '../../engine/applications.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
+import { hasFault, listSigns } from '../../engine/failures.ts';
 import type { Change } from '../../model/changes/change.ts';
 import { findChanges } from '../../model/changes/find-changes.ts';
 import { subjectKey } from '../../model/subject.ts';
@@ -26,6 +27,8 @@ export interface Comparison {
 	readonly uncured: ExplainedCause | undefined;
 	/** That fault asks for no change any more, and nothing that it concerns fails. Its last errors can stay in a log for minutes. */
 	readonly isOnlyReported: boolean;
+	/** The words of the fault that a guess was to cure, if it is still there. */
+	readonly stillFails: string | undefined;
 }
 
 export function readBaseline(run: Seen): Baseline {
@@ -55,7 +58,8 @@ export function compareRuns(before: Baseline, run: Seen, fault?: Fault): Compari
 		}
 		return part.list !== undefined && lists.includes(part.list) ? [] : [{ ...part, state: 'unknown' }];
 	});
-	const { causes } = explain(run.report);
+	const explained = explain(run.report);
+	const { causes } = explained;
 	const newCauses = causes.filter(cause => !isNoise(cause) && !before.causes.includes(cause.because));
 	const uncured = fault && causes.find(cause => isSameFault(cause, fault));
 	return {
@@ -65,6 +69,7 @@ export function compareRuns(before: Baseline, run: Seen, fault?: Fault): Compari
 		newCauses,
 		harmful: newCauses.filter(cause => concernsWorking(cause, before)),
 		uncured,
+		stillFails: fault?.signs && hasFault(new Set(listSigns(explained)), fault.signs) ? fault.because : undefined,
 		isOnlyReported: uncured !== undefined && findChanges(uncured.steps).length === 0 && !hasFailingPart(uncured, parts),
 	};
 }

@@ -29,7 +29,13 @@ const baseline = v.object({
 
 /** The fault that a plan is to cure, and the `changeKey` of each change. */
 export type Fault = Infer<typeof fault>;
-const fault = v.object({ cause: text, because: text, changes: texts });
+const fault = v.object({
+	cause: text,
+	because: text,
+	changes: texts,
+	/** Only for a guess, which has no cause: the signs of what fails. */
+	signs: v.exactOptional(texts),
+});
 
 /** A `ChangeTarget` without its secrets. */
 export type Route = Infer<typeof route>;

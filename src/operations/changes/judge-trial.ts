@@ -21,11 +21,16 @@ export const compareMs = 150_000;
 /** Decides by the latest comparison. `waited` is the share of the time to settle that has passed. */
 export function judgeTrial(comparison: Comparison, waited: number): TrialVerdict {
 	const isSettled = waited >= 1;
-	const { lost, gained, starting, newCauses, uncured, isOnlyReported } = comparison;
+	const { lost, gained, starting, newCauses, uncured, isOnlyReported, stillFails } = comparison;
 	if (isWorse(comparison)) {
 		// A cause that still points at a line of a file after the restart does not end by itself.
 		const isFinal = waited >= 1 / 3 && lost.length > 0 && comparison.harmful.some(({ location }) => location);
 		return { decision: isSettled || isFinal ? 'put-back' : 'wait', reported: describeHarm(comparison) };
+	}
+	if (stillFails !== undefined && (!isSettled || gained.length === 0)) {
+		return isSettled
+			? { decision: 'put-back', reported: t('The change did not fix the fault: {0}.', stillFails) }
+			: { decision: 'wait', reported: t('The diagnosis still shows the fault: {0}.', stillFails) };
 	}
 	// The errors in a log outlast their fault, so a part that works again counts for more.
 	if (uncured && !isSettled) {
@@ -38,13 +43,16 @@ export function judgeTrial(comparison: Comparison, waited: number): TrialVerdict
 	if (starting.length > 0 && !next && !isSettled) {
 		return { decision: 'wait', reported: t('Still starting: {0}.', listNames(starting)) };
 	}
-	const sentences = [
+	return { decision: 'keep', reported: describeKept(comparison, next) };
+}
+
+function describeKept({ gained, uncured }: Comparison, next: ExplainedCause | undefined): string {
+	return [
 		t('Nothing got worse.'),
 		...(gained.length > 0 ? [t('Working again: {0}.', listNames(gained))] : []),
 		...(uncured ? [describeStanding(uncured)] : []),
 		...(next ? [t('Next fault: {0}.', next.because)] : []),
-	];
-	return { decision: 'keep', reported: sentences.join(' ') };
+	].join(' ');
 }
 
 function describeStanding({ because }: ExplainedCause): string {

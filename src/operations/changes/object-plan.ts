@@ -2,8 +2,8 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { removed } from '../../base/secrets.ts';
 import { yamlText } from '../../base/yaml-text.ts';
+import { keptObject } from '../../kubernetes/analysis/listed/kept-object.ts';
 import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts';
-import { recordedObject } from '../../kubernetes/analysis/recorded-values.ts';
 import { listDifferences } from '../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { removeSecrets } from '../../kubernetes/client/held-objects.ts';
 import { readObject } from '../../kubernetes/client/read-object.ts';
@@ -26,7 +26,7 @@ import type { PreparedChanges } from './request.ts';
 export interface TriedChange {
 	readonly change: ObjectChange;
 	readonly before: KubeObject | undefined;
-	readonly after: KubeObject;
+	readonly after: KubeObject | undefined;
 }
 
 /** Quorum defaults: for the endpoints of a Service; for a rollout, for each of its pods, and at most. */
@@ -50,7 +50,7 @@ export function planObjectChanges(tried: readonly TriedChange[], route: ApiRoute
 function planStep({ change, after }: TriedChange, index: number, route: ApiRoute): Step {
 	const base = { kind: 'object', route, change } as const;
 	// Its pods can have a fault of their own, which is no reason to take the repair back.
-	const waitMs = change.kind === 'retry' ? undefined : findWait(after);
+	const waitMs = change.kind === 'retry' || !after ? undefined : findWait(after);
 	return {
 		id: `object-${index + 1}`,
 		title: describeObjectChange(change),
@@ -90,14 +90,15 @@ function printCalls(calls: readonly Call[], { file, context, node }: ApiRoute): 
 /** As in a recording, a text is shown only if its field is known to have no secrets. */
 function hideValues(object: KubeObject | undefined): KubeObject | undefined {
 	const read = readObject(object);
-	return read && recordedObject(removeSecrets(read));
+	return read && keptObject(removeSecrets(read));
 }
 
 function compare({ change, before, after }: TriedChange): FileDiff {
 	const show = (object: KubeObject | undefined): string => {
 		const shown = hideValues(object);
 		const { name, namespace } = change.object;
-		const text = shown ? yamlText({ ...shown, metadata: { name, namespace }, status: undefined }) : '';
+		const metadata = { name, namespace, labels: shown?.metadata.labels };
+		const text = shown ? yamlText({ ...shown, metadata, status: undefined }) : '';
 		// In a diff, the usual mask would read as a part of the change.
 		return text.replaceAll(removed, '(hidden)');
 	};

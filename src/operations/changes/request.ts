@@ -2,6 +2,7 @@ import type { Run } from '../../app/diagnosis.ts';
 import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import type { Change } from '../../model/changes/change.ts';
 import type { FoundCause } from '../../model/cause.ts';
+import type { Guess } from '../../model/states/suspect-change.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import type { FileDiff, Step } from '../plan.ts';
 
@@ -21,6 +22,8 @@ export interface ChangeRequest {
 	readonly changes: readonly (Change | TextChange)[];
 	/** The cause that the changes are to cure. Missing for an edit by the user. */
 	readonly cause?: FoundCause;
+	/** In place of a cause: the change of someone else that these put back. */
+	readonly guess?: Guess;
 }
 
 /** The live cluster, with the ways in which the user has let Quorum reach it. */

@@ -8,10 +8,10 @@ type Seen = Pick<Run, 'report' | 'collected'>;
  * Whether a diagnosis after a fix may still show its restart, or the last errors of its fault. A cause that stood beside the fixed
  * one with a reason of its own does not end by waiting.
  */
-export function isSettling(before: Seen, fixed: ExplainedCause, after: Seen): boolean {
+export function isSettling(before: Seen, fixed: ExplainedCause | undefined, after: Seen): boolean {
 	const standing = explain(before.report).causes.filter(
 		({ because, certainty, after: roots }) =>
-			because !== fixed.because && certainty !== 'open' && !roots?.includes(fixed.cause),
+			fixed !== undefined && because !== fixed.because && certainty !== 'open' && !roots?.includes(fixed.cause),
 	);
 	const isStanding = ({ cause }: ExplainedCause): boolean => standing.some(each => each.cause === cause);
 	return (

@@ -68,10 +68,11 @@ export function timelineSection(course: Course | undefined): Html | undefined {
 }
 
 /** Also what still lasts, and the start of watching. Newest first. */
-export function listTimeline({ timeline, outage, troubles, plans, firstSeenAt }: Course): TimelineEntry[] {
+export function listTimeline({ timeline, changes, outage, troubles, plans, firstSeenAt }: Course): TimelineEntry[] {
 	const entries: TimelineEntry[] = [
 		{ kind: 'gap', text: t('Quorum began to watch'), at: firstSeenAt },
 		...timeline,
+		...changes,
 		...troubles.flatMap(trouble => describeFault(trouble) ?? []),
 		...(outage ? [{ kind: 'outage', text: outage.text, ...outage.start } as const] : []),
 		...plans.map(describePlan),
@@ -95,11 +96,24 @@ function describePlan({ title, startedAt, writtenAt, state }: PlanRun): Timeline
 	return { kind: 'plan', text, at: startedAt, end: state === 'running' ? undefined : { at: writtenAt } };
 }
 
+/** What stands before and after the text of an entry. */
+export function describeEntry(
+	entry: TimelineEntry,
+	now: number,
+): { readonly label: string | undefined; readonly notes: string[] } {
+	const labels: Partial<Record<TimelineEntry['kind'], string>> = {
+		outage: t('Outage:'),
+		fault: t('Problem:'),
+		plan: t('Plan:'),
+		change: t('Change:'),
+	};
+	const notes = [describeUncertainStart(entry, now), describeEnd(entry, now)].filter(note => note !== undefined);
+	return { label: labels[entry.kind], notes };
+}
+
 function timelineRow(entry: TimelineEntry, now: number): Html {
 	const { kind, text, at } = entry;
-	const labels: Partial<Record<typeof kind, string>> = { outage: t('Outage:'), fault: t('Problem:'), plan: t('Plan:') };
-	const label = labels[kind];
-	const notes = [describeUncertainStart(entry, now), describeEnd(entry, now)].filter(note => note !== undefined);
+	const { label, notes } = describeEntry(entry, now);
 	return html`<li class="is-${kind}">
 		<time datetime="${new Date(at).toISOString()}">${formatClock(at, now, true)}</time>
 		<span>

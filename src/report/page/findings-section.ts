@@ -5,6 +5,7 @@ import type { Course } from '../../model/course.ts';
 import type { Finding, ShownChange } from '../../model/finding.ts';
 import { mainChangeOf } from '../cause-change.ts';
 import { describeCertainty, sentencesOf, urgencyOf } from '../headline.ts';
+import { splitLeads } from '../lead-text.ts';
 import { nothingFound } from '../nothing-found.ts';
 import { html, type Html } from './html.ts';
 import { shortLocation, type PageAction, type PageLinks } from './links.ts';
@@ -28,8 +29,8 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 	return html`${urgent.length === 0 ? undefined : html`<h2>${t('Fix these, in this order')}</h2>`}
 	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${leadsSection(report, links)}
 	${anomaliesSection(report, links)}
-	${links.investigate && (report.leads ?? report.anomalies) && actions([links.investigate])} ${resolvedCards(course)}
-	${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
+	${links.investigate && (splitLeads(report).others[0] ?? report.anomalies) && actions([links.investigate])}
+	${resolvedCards(course)} ${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
 	${improvements.map(card => render(card, ''))}
 	${cards.length === 0 && !report.anomalies ? html`<p>${nothingFound(report)}</p>` : undefined} `;
 }

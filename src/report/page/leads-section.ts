@@ -1,16 +1,14 @@
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/report.ts';
 import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
-import { anomaliesTitle, leadsTitle, leadTitle, maxLeadItems } from '../lead-text.ts';
+import { anomaliesTitle, changesTitle, leadsTitle, leadTitle, maxLeadItems, splitLeads } from '../lead-text.ts';
 import { html, type Html } from './html.ts';
 import { shortLocation, type PageLinks } from './links.ts';
 
-export function leadsSection({ leads }: Report, links: PageLinks): Html | undefined {
-	return (
-		leads &&
-		html`<h2>${leadsTitle()}</h2>
-			${leads.map(lead => leadCard(lead, links))}`
-	);
+export function leadsSection(report: Report, links: PageLinks): Html {
+	const { others, changed } = splitLeads(report);
+	return html`${changed && leadCard(changed, links, 'lead-change', changesTitle())}
+	${others.length === 0 ? undefined : html`<h2>${leadsTitle()}</h2>`} ${others.map(lead => leadCard(lead, links))}`;
 }
 
 export function anomaliesSection({ anomalies }: Report, links: PageLinks): Html | undefined {
@@ -18,7 +16,7 @@ export function anomaliesSection({ anomalies }: Report, links: PageLinks): Html 
 }
 
 function leadCard(lead: Lead, links: PageLinks, id = `lead-${lead.kind}`, title = leadTitle(lead)): Html {
-	const items = lead.items.map(item => html`<p>${item.text} ${place(item, links)} ${diffLink(item, links)}</p>`);
+	const items = lead.items.map(item => html`<p>${item.text} ${place(item, links)} ${itemLinks(item, links)}</p>`);
 	const more = html`<details id="${id}-more">
 		<summary>${t('{0} more', lead.total - maxLeadItems)}</summary>
 		${items.slice(maxLeadItems)}
@@ -39,7 +37,6 @@ function place({ location, source }: LeadItem, { fileAt }: PageLinks): Html | un
 		: html`<a class="place" href="${href}">${text}</a>`;
 }
 
-function diffLink(item: LeadItem, { diffOf }: PageLinks): Html | undefined {
-	const link = diffOf?.(item);
-	return link && html`· <a href="${link.href}">${link.label}</a>`;
+function itemLinks(item: LeadItem, { linksOfLead }: PageLinks): Html[] {
+	return (linksOfLead?.(item) ?? []).map(({ href, label }) => html` · <a href="${href}">${label}</a>`);
 }

@@ -9,8 +9,8 @@ export interface PageLinks {
 	fileAt?(location: Location): string | undefined;
 	/** Where a finding without a file is shown. */
 	placeOf?(about: Finding | ExplainedCause): PageAction | undefined;
-	/** Opens a difference as a diff; undefined if it is in no file. */
-	diffOf?(item: LeadItem): PageAction | undefined;
+	/** Open a difference or a change as a diff, and put a change back. */
+	linksOfLead?(item: LeadItem): readonly PageAction[];
 	check?(id: string): string;
 	/** Actions for a finding or a cause, the most useful first, or those for all findings of a group. */
 	actionsOf?(about: Finding | ExplainedCause | ProblemGroup): readonly PageAction[];

@@ -34,10 +34,19 @@ async function judgeStoredDiagnosis(
 	cluster: Cluster,
 	{ facts, gaps, takenAt, connection }: Recording,
 ): Promise<Run> {
-	const { checks: settings, timeoutMs, windowMs } = readRunSettings();
+	const { checks: settings, timeoutMs, windowMs, keepRuns } = readRunSettings();
 	// The errors in these files are not recorded.
 	const { ownFiles } = await (await openManifests(app, cluster.key)).readForDiagnosis(never);
-	const options = { settings, timeoutMs, windowMs, deep: false, only: [], access: commandAccessOf(cluster), ownFiles };
+	const options = {
+		settings,
+		timeoutMs,
+		windowMs,
+		deep: false,
+		only: [],
+		access: commandAccessOf(cluster),
+		ownFiles,
+		states: { usesKept: keepRuns > 0 },
+	};
 	const run = await judgeLive({ facts, gaps }, [], { ...connection, name: cluster.name }, options, takenAt, never);
 	return { ...run, earlier: (run.earlier ?? []).filter(({ report }) => report.takenAt < takenAt) };
 }
@@ -49,13 +58,16 @@ async function judgeStoredPoll(
 	diagnosis: SessionRun | undefined,
 	stored: Recording,
 ): Promise<Poll> {
-	const judge = { about: describeCluster(cluster), signal: never, place: (run: Run) => placeRun(app, cluster, run) };
+	// Its lists can be cut, and it was stored as a state when it was live.
+	const about = { ...describeCluster(cluster), keepsStates: false };
+	const judge = { about, signal: never, place: (run: Run) => placeRun(app, cluster, run) };
 	const poll = await takePoll({ diagnosis, poll: undefined }, stored, stored.takenAt, judge);
 	return { ...poll, held: { ...poll.held, allAt: undefined }, seenAt: stored.takenAt };
 }
 
 export function describeCluster(cluster: Cluster): About {
-	return { ...sourceOf(cluster), settings: readRunSettings().checks, access: commandAccessOf(cluster) };
+	const { checks: settings, keepRuns } = readRunSettings();
+	return { ...sourceOf(cluster), settings, access: commandAccessOf(cluster), keepsStates: keepRuns > 0 };
 }
 
 function commandAccessOf({ access }: Cluster): CommandAccess {

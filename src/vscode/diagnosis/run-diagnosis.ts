@@ -9,6 +9,7 @@ import { once } from '../../base/memoize.ts';
 import type { Report } from '../../engine/report.ts';
 import { machinesOf } from '../../host/analysis/machine.ts';
 import type { App } from '../app.ts';
+import { chosenBaselines } from '../changes/chosen-baselines.ts';
 import { openManifests, parseManifests, type Manifests } from '../files/manifests.ts';
 import type { SessionRun, Source } from '../session.ts';
 import { readRunSettings } from '../settings.ts';
@@ -63,8 +64,10 @@ async function diagnoseAndPlace(
 	// No file of the workspace configures the etcd of a StatefulSet.
 	const openFiles = once(() => (row.kind === 'statefulset' ? parseManifests([]) : openManifests(app, row.key, token)));
 	const progress = reportInPercent(report);
+	const baseline = chosenBaselines.get(row.key);
 	const ofNodes =
-		nodes && (await diagnoseInEditor(app, { kind: 'nodes', choice: nodes }, await openFiles(), { signal, progress }));
+		nodes &&
+		(await diagnoseInEditor(app, { kind: 'nodes', choice: nodes }, await openFiles(), { baseline, signal, progress }));
 	const isOwn = ofNodes !== undefined && !isOfOtherCluster(ofNodes, app.clusters.stateOf(row.key).id);
 	if (isOwn && hasAskedCluster(ofNodes)) {
 		signal.throwIfAborted();
@@ -77,6 +80,7 @@ async function diagnoseAndPlace(
 	const manifests = await openFiles();
 	const own = await diagnoseInEditor(app, source, manifests, {
 		deep,
+		baseline,
 		signal,
 		progress,
 		showEarly: async early => (showsEarly(early) ? showEarly(app, await manifests.place(early, row)) : undefined),

@@ -20,16 +20,10 @@ export function registerDocuments(app: App): void {
 		const run = session.latest(key);
 		return run && renderRun(run, 'markdown', version);
 	});
-	documents.register('comparison', async key => {
-		const [, earlierOf, takenAt] = /^(.*)@(\d+)$/.exec(key) ?? [];
-		const now = session.latest(earlierOf ?? key);
-		const before =
-			takenAt === undefined
-				? session.previous(key)
-				: now?.earlier?.find(({ report }) => report.takenAt === Number(takenAt));
-		const { comparisonToMarkdown } = await import('../../report/compare.ts');
-		return now && before && comparisonToMarkdown(before.report, now.report);
-	});
+	documents.register('comparison', async key =>
+		(await import('../reports/compare-reports.ts')).renderComparison(app, key),
+	);
+	documents.register('change', async (_, uri) => (await import('../changes/change-links.ts')).renderChange(app, uri));
 	documents.register('status', async key => {
 		await app.clusters.find(key);
 		const run = app.clusters.stateOf(key).shown;

@@ -4,6 +4,7 @@ import { findingKey, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { mainChangeOf } from '../../report/cause-change.ts';
 import type { FindingAction } from './finding-action.ts';
+import { causeKey } from './finding-place.ts';
 import { findFixAction } from './fix-action.ts';
 import { restoreActions } from './restore-actions.ts';
 import type { SessionRun } from '../session.ts';
@@ -33,16 +34,16 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 		...logActions(run, findings),
 		...(needsNodes(run, findings) ? [{ title: t('Check the Nodes…'), command: 'quorum.checkNodes', args: [key] }] : []),
 		...(isCause ? recoverActions(run, about) : ignoreActions(run, about)),
-		...(isUnproved(run, about)
-			? [{ title: t('Investigate in Chat'), command: 'quorum.investigate', args: [key] }]
-			: []),
+		...investigateActions(run, about),
 		...(first ? textActions(key, [first]) : []),
 	];
 }
 
-function isUnproved({ report }: SessionRun, about: Finding | ExplainedCause): boolean {
-	const certainty = ('cause' in about ? about : causeOfFinding(report, about))?.certainty;
-	return certainty === 'likely' || certainty === 'open';
+function investigateActions({ report, source }: SessionRun, about: Finding | ExplainedCause): FindingAction[] {
+	const cause = 'cause' in about ? about : causeOfFinding(report, about);
+	return cause?.certainty === 'likely' || cause?.certainty === 'open'
+		? [{ title: t('Investigate in Chat'), command: 'quorum.investigate', args: [source.key, causeKey(cause)] }]
+		: [];
 }
 
 /** A plan for the cluster comes before a change of files. */

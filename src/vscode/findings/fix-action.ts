@@ -13,6 +13,9 @@ import { causeKey } from './finding-place.ts';
 /** The argument of the command that selects the changes in the steps of a cause, instead of a named plan. */
 export const ownChanges = 'change';
 
+/** The same for a change that is to be put back. */
+export const earlierValues = 'put-back';
+
 /** Opens the plan that fixes a cause or a finding. Undefined if there is none, or if the cluster is not live. */
 export function findFixAction(run: SessionRun, about: Finding | ExplainedCause): FindingAction | undefined {
 	const cause = 'cause' in about ? about : causeOfFinding(run.report, about);

@@ -1,6 +1,6 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
-import { ownChanges } from '../findings/fix-action.ts';
+import { earlierValues, ownChanges } from '../findings/fix-action.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
 import { repairOf, repairOperation } from './finding-plans.ts';
 import { FindingNode } from '../tree/finding-node.ts';
@@ -9,7 +9,7 @@ import { FindingGroupNode } from '../tree/finding-group-node.ts';
 
 /**
  * Opens the plan that fixes a finding, given as a tree item, or as a cluster, a check or cause, a member and a quota. After
- * `ownChanges`, the third argument is the key of a cause.
+ * `ownChanges`, the third argument is the key of a cause, and after `earlierValues` the ID of a change.
  */
 export async function fixFinding(
 	app: App,
@@ -24,6 +24,9 @@ export async function fixFinding(
 	const key = clusterKeyOf(from);
 	if (key !== undefined && id === ownChanges) {
 		return (await import('../changes/fix-cause.ts')).fixCause(app, key, String(member));
+	}
+	if (key !== undefined && id === earlierValues) {
+		return (await import('../changes/put-back.ts')).putBack(app, key, String(member));
 	}
 	const memberId = typeof member === 'string' ? member : undefined;
 	const quotaBytes = Number.isSafeInteger(quota) ? Number(quota) : undefined;

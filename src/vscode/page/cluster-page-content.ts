@@ -12,6 +12,7 @@ import type { PageLinks } from '../../report/page/links.ts';
 import { liveBodyOf } from '../../report/page/live-page.ts';
 import type { App } from '../app.ts';
 import { describeCollection } from '../bundles/bundle-node.ts';
+import { listChangeLinks } from '../changes/change-links.ts';
 import { commandLink, pageCommands as commands } from './command-link.ts';
 import type { Cluster, ClusterState } from '../clusters/cluster.ts';
 import { listCardActions } from '../findings/card-actions.ts';
@@ -111,7 +112,7 @@ function linksOf(run: SessionRun): PageLinks {
 		check: id => commandLink(commands.check, id),
 		fileAt: location => fileLink(run, location),
 		placeOf: about => placeLinkOf(run, about),
-		diffOf: item => findDiffLink(run, item),
+		linksOfLead: item => [...[findDiffLink(run, item) ?? []].flat(), ...listChangeLinks(run, item)],
 		actionsOf: about => listCardActions(run, about),
 		compareWith: takenAt => commandLink(commands.compare, run.source.key, takenAt),
 	};

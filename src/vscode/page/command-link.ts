@@ -5,6 +5,8 @@ export const pageCommands = {
 	connect: 'quorum.connectCluster',
 	maintain: 'quorum.operateCluster',
 	compare: 'quorum.compareReports',
+	compareWith: 'quorum.compareWith',
+	exportIncident: 'quorum.exportIncident',
 	copyRole: 'quorum.copyRole',
 	export: 'quorum.exportReport',
 	fix: 'quorum.fixFinding',

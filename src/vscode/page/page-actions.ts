@@ -61,5 +61,7 @@ function listOtherActions({ session }: App, { key, access: { kind } }: Cluster, 
 		diagnosis?.report.refused && action(t('Copy Missing RBAC Role'), pageCommands.copyRole),
 		session.previous(key) && action(t('Compare with Previous'), pageCommands.compare),
 		diagnosis && !session.early(key) && action(t('Export Report…'), pageCommands.export),
+		diagnosis && !session.early(key) && { ...action(t('Compare with…'), pageCommands.compareWith), isFolded: true },
+		state.run && { ...action(t('Export Incident…'), pageCommands.exportIncident), isFolded: true },
 	];
 }

@@ -1,5 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { comparisonToMarkdown } from '../../report/compare.ts';
 import type { App } from '../app.ts';
 import { chooseRun } from '../ui/choose.ts';
 import { comparisonUri, showPreview } from '../documents/show.ts';
@@ -17,4 +18,15 @@ export async function compareReports(app: App, cluster?: unknown, takenAt?: unkn
 		});
 	}
 	return showPreview(app, comparisonUri(run, isKept ? Number(takenAt) : undefined));
+}
+
+/** `key` is that of the cluster, and after `@` the time of an earlier run. */
+export function renderComparison({ session }: App, key: string): string | undefined {
+	const [, earlierOf, takenAt] = /^(.*)@(\d+)$/.exec(key) ?? [];
+	const now = session.latest(earlierOf ?? key);
+	const before =
+		takenAt === undefined
+			? session.previous(key)
+			: now?.earlier?.find(({ report }) => report.takenAt === Number(takenAt));
+	return now && before && comparisonToMarkdown(before.report, now.report);
 }

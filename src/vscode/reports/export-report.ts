@@ -45,7 +45,11 @@ export async function exportReport(
 }
 
 /** Prompts for a target, writes the file, and offers to open it. `undefined` if the user cancels. */
-async function saveText(text: string, fileName: string, filters: Record<string, string[]>): Promise<Uri | undefined> {
+export async function saveText(
+	text: string,
+	fileName: string,
+	filters: Record<string, string[]>,
+): Promise<Uri | undefined> {
 	const folder = workspace.workspaceFolders?.[0]?.uri;
 	const name = fileName.replace(/[/\\:*?"<>|]/g, '_');
 	const target = await window.showSaveDialog({ filters, ...(folder && { defaultUri: Uri.joinPath(folder, name) }) });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { findingsOf } from '../../../src/engine/report.ts';
 import { toText } from '../../../src/report/text.ts';
+import { listChanges } from '../../support/compared-runs.ts';
 import { findComponent, judgeRecorded } from '../../support/judged-drills.ts';
 
 describe('What a diagnosis has not seen', () => {
@@ -54,7 +55,7 @@ describe('What a diagnosis has not seen', () => {
 
 describe('The hints beside a cause', () => {
 	it('leave out the start of another program', () => {
-		assert.doesNotMatch(judgeRecorded('kubeadm-4-018/ssh').report.changes.join(), /started/);
+		assert.doesNotMatch(listChanges(judgeRecorded('kubeadm-4-018/ssh').report).join(), /started/);
 	});
 
 	it('have the address that the node already uses in place of a placeholder', () => {

@@ -31,6 +31,8 @@ const proved: readonly (string | undefined)[] = [
 	...['component-without-access', 'container-fails', 'image-pull-fails', 'service-misses-pods'].map(
 		name => `kubernetes/${name}`,
 	),
+	// test/servers/put-back.test.ts
+	'kubernetes/nodes-cannot-join',
 	// test/cluster/objects
 	...objectIncidents.map(({ cause }) => cause),
 ];

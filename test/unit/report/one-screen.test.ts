@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { withoutRepeatedSteps } from '../../../src/report/repeated-steps.ts';
 import { toText } from '../../../src/report/text.ts';
+import { listChanges } from '../../support/compared-runs.ts';
 import { inspectSaved, judgeRecorded } from '../../support/judged-drills.ts';
 
 describe('The text for one fault', function () {
@@ -19,7 +20,16 @@ describe('The text for one fault', function () {
 	});
 
 	it('has no changes of hosts that work, and a difference once', () => {
-		assert.doesNotMatch(judgeRecorded('etcd-1-072/ssh').report.changes.join(), /etcd-[1345]/);
+		assert.deepEqual(
+			[
+				...new Set(
+					listChanges(judgeRecorded('etcd-1-072/ssh').report)
+						.join()
+						.match(/etcd-\d/g),
+				),
+			],
+			['etcd-2'],
+		);
 		assert.equal(judgeRecorded('etcd-1-035/ssh').text.match(/LimitAS is 4/g).length, 1);
 	});
 

@@ -9,6 +9,7 @@ import type { Flags } from '../../../model/flags.ts';
 import { hostFileName, type HostComponent, type HostFile } from '../../../model/host.ts';
 import type { Json } from '../../../model/kubernetes.ts';
 import { etcdFlagsOf } from '../../../model/rancher.ts';
+import { nameKernelSetting } from '../../states/sources/host-items.ts';
 import type { Setting, Sheet } from '../lead-source.ts';
 import { listFields, listFlags, listPodFields } from './settings.ts';
 
@@ -197,9 +198,4 @@ function readMachine(machine: Machine): Content[] {
 		...(isServer ? listing('manifests', manifests) : []),
 		...(stamps ? listing(isServer ? 'files of a server' : 'files', others) : []),
 	];
-}
-
-/** As `sysctl` calls it. */
-function nameKernelSetting(path: string): string {
-	return path.startsWith('/proc/sys/') ? path.slice('/proc/sys/'.length).replaceAll('/', '.') : path;
 }

@@ -1,4 +1,4 @@
-import { filesOf, agentOf, componentIn, layerOf, machinesOf, type Machine } from '../../../host/analysis/machine.ts';
+import { agentOf, componentIn, layerOf, machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { brokenOn } from '../../../host/analysis/condition.ts';
 import { explainLastRun } from '../../../host/analysis/last-log.ts';
 import { findOngoingErrors } from '../../../host/analysis/ongoing-errors.ts';
@@ -12,6 +12,8 @@ import { readHostSheets } from './host-sheets.ts';
 import { readKubeadmBaseline } from './kubeadm-baseline.ts';
 import { readLogErrors } from './log-errors.ts';
 import { readUnitBaseline } from './unit-baseline.ts';
+import { hostStates } from '../../states/sources/hosts.ts';
+import { listUsers } from '../../states/sources/host-items.ts';
 
 /** Setting a node up or booting it writes files for this long. Quorum default. */
 const settlingMs = 60_000;
@@ -95,17 +97,13 @@ function listChanges(machine: Machine): Change[] {
 	const times = new Map([...written, ...stamps.map(({ path, changedAt }) => [path, changedAt] as const)]);
 	const issued = certificates.flatMap(({ modifiedAt }) => modifiedAt ?? []);
 	const setUpAt = issued.length > 0 ? Math.min(...issued) + settlingMs : 0;
-	const findUsers = (path: string): string[] =>
-		components
-			.filter(one => [...filesOf(one, state), ...one.paths].some(each => each.path === path))
-			.map(({ component }) => component);
 	// An installer writes its files together.
 	const isLoneEdit = (path: string, at: number): boolean =>
 		files.some(file => file.path === path) &&
 		written.every(([other, time]) => other === path || time < at - togetherMs);
 	const isRoutine = (path: string, at: number): boolean =>
 		(at < setUpAt && !isLoneEdit(path, at)) ||
-		(bootedAt !== undefined && at >= bootedAt && at < bootedAt + settlingMs && findUsers(path).length === 0) ||
+		(bootedAt !== undefined && at >= bootedAt && at < bootedAt + settlingMs && listUsers(path, state).length === 0) ||
 		// An editor also touches the folder.
 		(path === state.manifestFolder &&
 			files.some(file => file.use === 'manifest' && Math.abs((times.get(file.path) ?? 0) - at) < settlingMs));
@@ -113,7 +111,7 @@ function listChanges(machine: Machine): Change[] {
 		...[...times]
 			.filter(([path, at]) => !isRoutine(path, at))
 			.map(([name, at]): Change => {
-				const users = findUsers(name);
+				const users = listUsers(name, state);
 				const layer = layers.find(each => users.some(component => layerOf({ component }) === each));
 				return { kind: 'file', name, node, at, components: users, layer };
 			}),
@@ -143,4 +141,5 @@ export const hostSource: LeadSource = {
 	readSheets: ({ hosts = [] }) => machinesOf(hosts).flatMap(machine => readHostSheets(machine)),
 	readBaseline: (facts, sheet) => readKubeadmBaseline(facts, sheet) ?? readUnitBaseline(sheet),
 	listChanges: ({ hosts = [] }) => machinesOf(hosts).flatMap(listChanges),
+	states: hostStates,
 };

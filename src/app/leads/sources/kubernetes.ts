@@ -2,6 +2,7 @@ import { memoize } from '../../../base/memoize.ts';
 import { layerOf } from '../../../host/analysis/machine.ts';
 import { flagValue, listedValue, masked } from '../../../host/mask/listed.ts';
 import { isPodField } from '../../../host/mask/listed-fields.ts';
+import { lookUp } from '../../../kubernetes/analysis/lookup.ts';
 import { isControlPlane, isReady } from '../../../kubernetes/analysis/nodes.ts';
 import {
 	componentOf,
@@ -23,7 +24,9 @@ import {
 	textOf,
 	type KubeObject,
 } from '../../../model/kubernetes.ts';
+import { objectStates } from '../../states/sources/objects.ts';
 import { nameNode, type Change, type LeadSource, type Part, type Sheet } from '../lead-source.ts';
+import { findEarliest } from '../trouble.ts';
 import { readObjectErrors } from './kubernetes-errors.ts';
 import { listLogAnomalies } from './log-errors.ts';
 import { listObjectChanges } from './object-changes.ts';
@@ -48,7 +51,7 @@ function findParts(facts: Partial<Facts>, findings: readonly Finding[]): Part[] 
 		.flatMap(finding => findPart(facts, finding) ?? []);
 }
 
-function findPart(facts: Partial<Facts>, { check, subject }: Finding): Part | undefined {
+function findPart(facts: Partial<Facts>, { check, subject, pods: ownPods = [] }: Finding): Part | undefined {
 	const idle = idleComponents[check];
 	if (idle !== undefined) {
 		return { component: idle, layer: 'controllers' };
@@ -94,7 +97,11 @@ function findPart(facts: Partial<Facts>, { check, subject }: Finding): Part | un
 		node: node && nameNode(facts, node),
 		layer: component === undefined ? layer : layerOf({ component }),
 		isDown: pod && component !== undefined && containerStatusesOf(pod).some(({ waiting }) => waiting),
-		since: pod && readUnreadySince(pod),
+		since: findEarliest(
+			[pod, ...ownPods.slice(0, maxFindings).map(each => lookUp(facts, { kind: 'Pod', namespace, name: each }))].map(
+				each => each && readUnreadySince(each),
+			),
+		),
 		object,
 	};
 }
@@ -170,4 +177,5 @@ export const kubernetesSource: LeadSource = {
 	listAnomalies: listLogAnomalies,
 	readSheets,
 	listChanges: (facts, parts) => [...listObjectChanges(facts, parts), ...listPodStarts(facts)],
+	states: objectStates,
 };

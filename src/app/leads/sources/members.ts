@@ -9,6 +9,7 @@ import type { Facts, From } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { summarizeMembers } from '../../../model/members.ts';
 import { answersOf } from '../../../model/reply.ts';
+import { memberStates } from '../../states/sources/members.ts';
 import { nameNode, type Change, type LeadSource, type Part, type Sheet } from '../lead-source.ts';
 
 /** Certificates that are issued this soon after their CA are the first ones. Quorum default. */
@@ -94,4 +95,5 @@ export const memberSource: LeadSource = {
 	findParts,
 	readSheets,
 	listChanges,
+	states: memberStates,
 };

@@ -1,4 +1,5 @@
 import { memoize } from '../../../base/memoize.ts';
+import { isRewrittenOften } from '../../../kubernetes/analysis/listed/rewritten-objects.ts';
 import { provenNow } from '../../../kubernetes/analysis/time.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { ResourceName } from '../../../model/kubernetes-resources.ts';
@@ -19,13 +20,15 @@ const kinds: readonly (readonly [ResourceName, string])[] = [
 	['secrets', 'Secret'],
 	['deployments', 'Deployment'],
 	['daemonSets', 'DaemonSet'],
+	['services', 'Service'],
+	['resourceQuotas', 'ResourceQuota'],
+	['limitRanges', 'LimitRange'],
+	['flowSchemas', 'FlowSchema'],
+	['priorityLevels', 'PriorityLevelConfiguration'],
 ];
 
 /** An installer creates objects for this long. Quorum default. */
 const settlingMs = 60_000;
-
-/** Programs rewrite these all the time. */
-const routine = /(?:^|-)(?:status|leader|lock|election)(?:-|$)|^kube-root-ca\.crt$|^bootstrap-token-/;
 
 const groupByNamespace = memoize((objects: readonly KubeObject[]) =>
 	Map.groupBy(objects, ({ metadata }) => metadata.namespace),
@@ -45,11 +48,11 @@ export function listObjectChanges(facts: Partial<Facts>, [lowest]: readonly Part
 		return namespaces
 			.flatMap(namespace => byNamespace.get(namespace) ?? [])
 			.flatMap((object): Change[] => {
-				const { name, lastChange, creationTimestamp } = object.metadata;
+				const { lastChange, creationTimestamp } = object.metadata;
 				const at = Date.parse(lastChange?.time ?? creationTimestamp ?? '');
 				// If this date stands in for the time of collection, its age is not known.
 				const isDated = !facts.savedObjects?.isNowEstimated || at < provenNow({ now: 0, ...facts });
-				return at > setUpAt && isDated && !routine.test(name)
+				return at > setUpAt && isDated && !isRewrittenOften(object)
 					? [{ kind: 'object', name: objectLabel({ ...referenceOf(object), kind }), at, by: lastChange?.manager }]
 					: [];
 			});

@@ -93,7 +93,12 @@ function repairRole(name: string, role: KubeObject | undefined, request: DeniedR
 }
 
 export function createBinding({ name, role, subject }: Omit<SystemBinding, 'origin'>): ObjectChange {
-	return { kind: 'create-binding', object: { apiVersion, kind: 'ClusterRoleBinding', name }, role, subject };
+	return {
+		kind: 'create-binding',
+		object: { apiVersion, kind: 'ClusterRoleBinding', name },
+		role,
+		subjects: [subject],
+	};
 }
 
 function bind(system: SystemBinding, binding: KubeObject | undefined): ObjectChange {

@@ -10,14 +10,14 @@ import {
 	listOtherPorts,
 	parseAddress,
 } from '../../analysis/applications/named-service.ts';
-import { findWrongDns } from '../../analysis/dns-of-nodes.ts';
+import { dnsFacts, findConfiguredDns, findWrongDns } from '../../analysis/dns-of-nodes.ts';
 import type { Lists } from '../../analysis/lookup.ts';
 import { called } from '../../analysis/problem.ts';
 import { isFinished } from '../../analysis/recovery.ts';
 import { perWorkload, type Sight } from '../../analysis/workloads/workloads.ts';
 
 /**
- * Nothing responds at such an address, although all pods can be ready. Quorum compares clusterDNS on the hosts that it has read,
+ * Nothing responds at such an address, although all pods can be ready. Quorum compares clusterDNS of the kubelets,
  * and the variables of pods in saved output.
  */
 export default check({
@@ -26,18 +26,35 @@ export default check({
 	remedy: 'Correct the address or the port in this setting, or in the Service.',
 	severity: 'warning',
 	needs: ['services', 'pods'],
-	uses: ['hosts', 'savedObjects'],
+	uses: ['hosts', 'savedObjects', ...dnsFacts],
 	acceptsPartial: true,
 	*run(facts) {
-		if (!facts.hosts && !facts.savedObjects) {
-			yield { notApplicable: t('Only hosts and saved output show these settings.') };
+		if (!facts.hosts && !facts.savedObjects && !facts.kubeletAccess?.length && !findConfiguredDns(facts)) {
+			yield { notApplicable: t('Only hosts, kubelets and saved output show these settings.') };
 		}
-		for (const { machine, address, expected, location } of findWrongDns(facts)) {
+		const wrong = findWrongDns(facts);
+		for (const { name, address, expected, location } of wrong.filter(({ isAssumed }) => !isAssumed)) {
 			yield {
-				message: t('clusterDNS on {0} is {1}, but the Service kube-dns has {2}.', machine.name, address, expected),
-				subject: nodeSubject(machine),
+				message: t('clusterDNS on {0} is {1}, but the Service kube-dns has {2}.', name, address, expected),
+				subject: nodeSubject({ name }),
 				severity: 'error',
 				...(location && { location }),
+			};
+		}
+		for (const { address, expected } of wrong.filter(({ isAssumed }) => isAssumed).slice(0, 1)) {
+			yield {
+				message: t(
+					'clusterDNS in the ConfigMap kubelet-config is {0}, but the Service kube-dns has {1}.',
+					address,
+					expected,
+				),
+				subject: {
+					kind: 'object',
+					apiVersion: 'v1',
+					kindName: 'ConfigMap',
+					namespace: 'kube-system',
+					name: 'kubelet-config',
+				},
 			};
 		}
 		const pods = facts.savedObjects ? facts.pods.objects.filter(pod => !isFinished(pod)) : [];

@@ -3,20 +3,21 @@ import { patientTimeout } from '../../../base/node/patient-timeout.ts';
 import { isObject } from '../../../base/shapes.ts';
 import { readKubeletAccess } from '../../../config/analysis/open-access.ts';
 import type { Facts } from '../../../model/facts.ts';
-import type { Listing } from '../../../model/kubernetes.ts';
+import { conditionOf, type KubeObject, type Listing } from '../../../model/kubernetes.ts';
 import { isRenewedWithin } from '../../analysis/leases.ts';
 import { isReady } from '../../analysis/nodes.ts';
 import { staleLeaseMs } from '../../analysis/wanted-logs.ts';
 import type { ApiClient } from '../api-client.ts';
 import { apiCalls } from '../calls.ts';
 import { isAllowed } from '../reviews.ts';
+import { readKubeletConfig, readKubeletDisks } from './kubelet-answers.ts';
 
 /** Quorum defaults. A kubelet that does not respond must not delay the diagnosis. */
 const mostKubelets = 24;
 const kubeletMs = 2000;
 
 /**
- * The access settings of running kubelets, from all parts of the list of nodes. One that cannot be read is left out.
+ * The settings of running kubelets: those under DiskPressure, and some from all parts of the list of nodes. One that cannot be read is left out.
  * Quorum never asks for the permission that this needs: `get nodes/proxy` also runs commands in pods.
  */
 export async function readKubeletAccesses(
@@ -45,12 +46,27 @@ export async function readKubeletAccesses(
 	if (running.length === 0 || !(await isAllowed(client, review, signal).catch(orNone))) {
 		return [];
 	}
-	const reads = running
-		.filter((_node, index) => index % step === 0)
-		.map(async ({ metadata: { name } }): Promise<Facts['kubeletAccess']> => {
-			const body = await client.json(apiCalls.kubeletConfig(name), signal).catch(orNone);
-			const config = isObject(body) ? body['kubeletconfig'] : undefined;
-			return isObject(config) ? [{ node: name, settings: readKubeletAccess(config) }] : [];
-		});
+	const isPressed = (node: KubeObject): boolean => conditionOf(node, 'DiskPressure')?.status === 'True';
+	const chosen = new Set([...running.filter(isPressed), ...running.filter((_node, index) => index % step === 0)]);
+	const reads = [...chosen].slice(0, mostKubelets).map(async (node): Promise<Facts['kubeletAccess']> => {
+		const { name } = node.metadata;
+		const [body, summary] = await Promise.all([
+			client.json(apiCalls.kubeletConfig(name), signal).catch(orNone),
+			// The summary has all pods of the node.
+			isPressed(node) ? client.json(apiCalls.kubeletStats(name), signal).catch(orNone) : undefined,
+		]);
+		const config = isObject(body) ? body['kubeletconfig'] : undefined;
+		const disks = readKubeletDisks(summary);
+		return isObject(config)
+			? [
+					{
+						node: name,
+						settings: readKubeletAccess(config),
+						config: readKubeletConfig(config),
+						...(disks.length > 0 && { disks }),
+					},
+				]
+			: [];
+	});
 	return (await Promise.all(reads)).flat();
 }

@@ -34,7 +34,8 @@ export function diagnoseExecutor(
 			return;
 		}
 		const run = await read(step);
-		if (fault && !compareRuns(baseline, run, fault).uncured) {
+		const { uncured, stillFails } = compareRuns(baseline, run, fault);
+		if (fault && !uncured && stillFails === undefined) {
 			throw new ExpectedError(t('The plan is outdated: the diagnosis no longer shows its fault. Diagnose again.'));
 		}
 		baseline = readBaseline(run);

@@ -1,4 +1,4 @@
-import type { DiagnoseOptions, Run } from '../../../app/diagnosis.ts';
+import type { Run } from '../../../app/diagnosis.ts';
 import { judgeWithoutSecrets } from '../../../app/judge.ts';
 import { diagnose } from '../../../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../../../app/sources/source.ts';
@@ -16,7 +16,8 @@ const windowMs = 1000;
 /** One diagnosis of a cluster that is to be changed. Throws `ExpectedError` if it cannot start. */
 export async function diagnoseTarget(target: Reach, signal: AbortSignal): Promise<Run> {
 	const { nodes, through, timeoutMs = defaultTimeoutMs } = target;
-	const options: DiagnoseOptions = { timeoutMs, windowMs, deep: false, settings: defaultSettings, only: [] };
+	// A state in the middle of a trial is none to go back to.
+	const options = { timeoutMs, windowMs, deep: false, settings: defaultSettings, only: [], keepRuns: 0 };
 	const bug = (error: unknown): void => logBug(withoutSecretsIn(String(error instanceof Error ? error.stack : error)));
 	const host = { signal, env: process.env, progress: () => undefined, bug };
 	const read = (source: DiagnosisSource): Promise<Run> => diagnose(source, { ...options, files: undefined }, host);

@@ -26,12 +26,12 @@ export async function planChanges(
 	signal.throwIfAborted();
 	const cause = findRequestedCause(request, run);
 	const createdAt = Date.now();
-	const context = { planId: planId(createdAt, cause ? 'fix' : 'edit'), target, run, signal };
+	const context = { planId: planId(createdAt, cause || request.guess ? 'fix' : 'edit'), target, run, signal };
 	const onHosts = request.changes.filter(change => 'host' in change);
 	const ofObjects = request.changes.filter(change => 'object' in change);
 	const prepared = [
 		...(onHosts.length > 0 ? [await prepareHostChanges(onHosts, context)] : []),
 		...(ofObjects.length > 0 ? [await prepareObjectChanges(ofObjects, context)] : []),
 	];
-	return planOfChanges({ changes: request.changes, cause, prepared, createdAt }, context);
+	return planOfChanges({ ...request, cause, prepared, createdAt }, context);
 }

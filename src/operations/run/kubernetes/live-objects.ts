@@ -49,6 +49,11 @@ export class LiveObjects {
 		return this.#try({ verb: 'PATCH', path, body, contentType: 'application/json-patch+json' });
 	}
 
+	/** `dryRun` for a deletion. It has no body, because the API server would then ignore the query, and delete the object. */
+	async dryRunDelete(reference: ObjectReference): Promise<undefined> {
+		await this.#try({ verb: 'DELETE', path: await this.locate(reference) });
+	}
+
 	/** The path of an object. */
 	async locate(reference: ObjectReference): Promise<string> {
 		return `${await this.#demandCollection(reference)}/${encodeURIComponent(reference.name)}`;

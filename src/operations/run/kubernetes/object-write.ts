@@ -13,7 +13,13 @@ import { containersOf } from '../../../kubernetes/analysis/pods.ts';
 import { isProtectedRole } from '../../../kubernetes/analysis/roles/role-repair.ts';
 import { listDifferences, templateOfRevision } from '../../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { ApiError } from '../../../kubernetes/client/api-client.ts';
-import { listChangedFields, pointerOf, type FieldChange } from '../../../kubernetes/steps/change-steps.ts';
+import {
+	listChangedFields,
+	pointerOf,
+	toOperation,
+	type ChangedField,
+	type FieldChange,
+} from '../../../kubernetes/steps/change-steps.ts';
 import { retryAnnotation } from '../../../kubernetes/steps/object-steps.ts';
 import type { ObjectChange, Retry, RollBack } from '../../../model/changes/object-change.ts';
 import type { YamlPath } from '../../../model/finding.ts';
@@ -37,16 +43,11 @@ export interface ObjectWrite {
 	readonly body: string;
 	readonly before: KubeObject | undefined;
 	/** The values that the object has afterward. */
-	readonly sets: readonly Pick<Field, 'path' | 'to'>[];
-}
-
-interface Field {
-	readonly path: YamlPath;
-	readonly from: Json;
-	readonly to: Json;
+	readonly sets: readonly Pick<ChangedField, 'path' | 'to'>[];
 }
 
 type Creation = Extract<ObjectChange, { kind: 'create-role' | 'create-binding' | 'create-account' }>;
+type Removal = Extract<ObjectChange, { kind: 'delete-object' }>;
 
 /**
  * Reads the object, and returns what makes the change or takes it back; undefined if the object is already so. Throws
@@ -61,15 +62,24 @@ export async function findWrite(
 	if (change.kind === 'create-role' || change.kind === 'create-binding' || change.kind === 'create-account') {
 		return isUndo ? findDeletion(change, before) : findCreation(change, before);
 	}
+	if (change.kind === 'delete-object') {
+		return isUndo ? findCreation(change, before) : findRemoval(change, before);
+	}
 	if (change.kind === 'retry' && isUndo) {
 		return before && findRetry(change, isUndo, before);
 	}
 	if (!before || before.metadata.uid !== change.uid || before.metadata.deletionTimestamp !== undefined) {
 		throw new ExpectedError(t('{0} was deleted or replaced meanwhile.', kindAndName(change.object)));
 	}
-	if (change.kind === 'retry') {
-		return findRetry(change, isUndo, before);
-	}
+	return change.kind === 'retry' ? findRetry(change, isUndo, before) : findPatch(change, isUndo, before, live);
+}
+
+async function findPatch(
+	change: FieldChange | RollBack,
+	isUndo: boolean,
+	before: KubeObject,
+	live: LiveObjects,
+): Promise<ObjectWrite | undefined> {
 	const fields =
 		change.kind === 'roll-back' ? await readTemplates(change, isUndo, live) : listChangedFields(change, isUndo);
 	if (fields.every(({ path, to }) => hasValue(before, path, to))) {
@@ -84,8 +94,7 @@ export async function findWrite(
 	if (!isUndo && change.kind === 'roll-back') {
 		await refuseEndedRollout(change, before, live);
 	}
-	const operations = fields.map(({ path, to }) => ({ op: 'add', path: pointerOf(path), value: to }));
-	return patchOf(before, operations, fields);
+	return patchOf(before, fields.map(toOperation), fields);
 }
 
 function patchOf(before: KubeObject, operations: readonly Json[], sets: ObjectWrite['sets']): ObjectWrite {
@@ -107,8 +116,8 @@ function findRetry({ at }: Retry, isUndo: boolean, before: KubeObject): ObjectWr
 }
 
 /** The API server returns no value, or null, for an empty list. */
-function hasValue(object: KubeObject, path: YamlPath, value: Json): boolean {
-	return listDifferences(fieldOf(object, ...path) ?? [], value).length === 0;
+function hasValue(object: KubeObject, path: YamlPath, value: Json | undefined): boolean {
+	return listDifferences(fieldOf(object, ...path) ?? [], value ?? []).length === 0;
 }
 
 function meetsExpectations(change: FieldChange | RollBack, object: KubeObject): boolean {
@@ -133,7 +142,10 @@ function refuseObstacles(object: KubeObject): void {
 	}
 }
 
-function contentOf(change: Creation): Record<string, Json> {
+function contentOf(change: Creation | Removal): Record<string, Json> {
+	if (change.kind === 'delete-object') {
+		return { spec: change.spec };
+	}
 	if (change.kind === 'create-account') {
 		// The default. Without any field, the API server would not record who has created the account.
 		return { automountServiceAccountToken: true };
@@ -141,20 +153,25 @@ function contentOf(change: Creation): Record<string, Json> {
 	return change.kind === 'create-role'
 		? { rules: change.rules }
 		: {
-				roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: change.role },
-				subjects: [change.subject],
+				roleRef: {
+					apiGroup: 'rbac.authorization.k8s.io',
+					kind: change.object.kind.replace('Binding', ''),
+					name: change.role,
+				},
+				subjects: change.subjects,
 			};
 }
 
-function listContent(change: Creation): ObjectWrite['sets'] {
+function listContent(change: Creation | Removal): ObjectWrite['sets'] {
 	return Object.entries(contentOf(change)).map(([field, to]) => ({ path: [field], to }));
 }
 
-function findCreation(change: Creation, before: KubeObject | undefined): ObjectWrite | undefined {
+function findCreation(change: Creation | Removal, before: KubeObject | undefined): ObjectWrite | undefined {
 	const { apiVersion, kind, name, namespace } = change.object;
 	const sets = listContent(change);
 	if (!before) {
-		const body = JSON.stringify({ apiVersion, kind, metadata: { name, namespace }, ...contentOf(change) });
+		const labels = change.kind === 'delete-object' ? change.labels : undefined;
+		const body = JSON.stringify({ apiVersion, kind, metadata: { name, namespace, labels }, ...contentOf(change) });
 		return { how: 'create', body, before, sets };
 	}
 	if (!sets.every(({ path, to }) => hasValue(before, path, to))) {
@@ -173,6 +190,25 @@ function findDeletion(change: Creation, before: KubeObject | undefined): ObjectW
 	if (!isOurs || !listContent(change).every(({ path, to }) => hasValue(before, path, to))) {
 		throw changedMeanwhile(change);
 	}
+	return deletionOf(before);
+}
+
+/** Only an object that Undo can create again as it is. */
+function findRemoval(change: Removal, before: KubeObject | undefined): ObjectWrite | undefined {
+	if (!before) {
+		return undefined;
+	}
+	const { uid, annotations = {}, finalizers, ownerReferences } = before.metadata;
+	const hasMore = Object.keys(annotations).some(name => !name.endsWith('/last-applied-configuration'));
+	const isKnown = hasValue(before, ['spec'], change.spec) && hasValue(before, ['metadata', 'labels'], change.labels);
+	if (uid !== change.uid || !isKnown || hasMore || finalizers || ownerReferences) {
+		throw changedMeanwhile(change);
+	}
+	refuseObstacles(before);
+	return deletionOf(before);
+}
+
+function deletionOf(before: KubeObject): ObjectWrite {
 	const preconditions = { uid: before.metadata.uid, resourceVersion: textOf(before, 'metadata', 'resourceVersion') };
 	return { how: 'delete', body: JSON.stringify({ preconditions }), before, sets: [] };
 }
@@ -186,7 +222,7 @@ async function readRevision({ object, uid }: RollBack, name: string, live: LiveO
 	return revision;
 }
 
-async function readTemplates(change: RollBack, isUndo: boolean, live: LiveObjects): Promise<Field[]> {
+async function readTemplates(change: RollBack, isUndo: boolean, live: LiveObjects): Promise<ChangedField[]> {
 	const failing = templateOfRevision(await readRevision(change, change.from, live));
 	const working = templateOfRevision(await readRevision(change, change.to, live));
 	return [{ path: ['spec', 'template'], from: isUndo ? working : failing, to: isUndo ? failing : working }];
@@ -246,17 +282,22 @@ function listPossibleSecrets({ before, sets }: ObjectWrite): string[] {
 export async function tryChange(
 	change: ObjectChange,
 	live: LiveObjects,
-): Promise<{ readonly before: KubeObject | undefined; readonly after: KubeObject }> {
-	const sent = await sendWrite(
+): Promise<{ readonly before: KubeObject | undefined; readonly after: KubeObject | undefined }> {
+	const sent = await sendWrite<KubeObject | undefined>(
 		() => findWrite(change, false, live),
-		({ how, body }) => (how === 'create' ? live.dryRun(change.object, body) : live.dryRunPatch(change.object, body)),
+		({ how, body }) => {
+			if (how === 'delete') {
+				return live.dryRunDelete(change.object);
+			}
+			return how === 'create' ? live.dryRun(change.object, body) : live.dryRunPatch(change.object, body);
+		},
 	);
 	if (!sent) {
 		throw changedMeanwhile(change);
 	}
 	const { write, result: after } = sent;
 	// The way back would take that for a change by someone else.
-	if (!write.sets.every(({ path, to }) => hasValue(after, path, to))) {
+	if (after && !write.sets.every(({ path, to }) => hasValue(after, path, to))) {
 		throw new ExpectedError(t('An admission webhook or policy alters this change of {0}.', kindAndName(change.object)));
 	}
 	return { before: write.before, after };

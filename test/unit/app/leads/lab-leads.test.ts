@@ -33,7 +33,7 @@ describe('A recording of a fault that no rule knows', () => {
 		];
 		for (const text of all) {
 			assert.match(text, /env GOMEMLIMIT is set, but it is not set\s+on cp1 and cp2/);
-			assert.doesNotMatch(text, /value: 4Gi|is 4Gi|Recent changes/);
+			assert.doesNotMatch(text, /value: 4Gi|is 4Gi/);
 		}
 		const validate = new Ajv().compile(JSON.parse(readFileSync('docs/report.schema.json', 'utf8')));
 		assert.ok(validate(JSON.parse(toJson(report, '1'))), JSON.stringify(validate.errors));
@@ -46,12 +46,15 @@ describe('A recording of a node', () => {
 		assert.equal(judge(readNodeRecordings()['healthy']).report.leads, undefined);
 	});
 
-	it('has no leads if its cause is known, and names the file that changed', () => {
+	it('has only the file that changed as a lead if its cause is known', () => {
 		const { report } = judge(readNodeRecordings()['unknown-flag']);
-		assert.equal(report.leads, undefined);
+		assert.deepEqual(
+			report.leads.map(({ kind }) => kind),
+			['change'],
+		);
 		assert.match(
-			report.changes?.[0] ?? '',
-			/^\/etc\/kubernetes\/manifests\/kube-apiserver.yaml on cp3 changed \d+ s ago$/,
+			report.leads[0].items[0].text,
+			/^\/etc\/kubernetes\/manifests\/kube-apiserver.yaml on cp3 changed \d+ s ago\.$/,
 		);
 	});
 });

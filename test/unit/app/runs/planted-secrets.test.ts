@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
+import { judgeAsked } from '../../../../src/app/judge.ts';
+import { keepStateOf } from '../../../../src/app/states/earlier-state.ts';
+import { listStates, readGroups } from '../../../../src/app/states/state-store.ts';
 import { withoutSecretsIn } from '../../../../src/base/secrets.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { eventOf } from '../../../../src/kubernetes/events/events.ts';
@@ -13,6 +16,7 @@ import inspectFiles from '../../../../src/mcp/tools/inspect-files.ts';
 import { decodeValue } from '../../../../src/storage/format/decoded-value.ts';
 import { shownValue, wholeValue } from '../../../../src/storage/inspect/shown-value.ts';
 import { readNodeRecordings } from '../../../cluster/node-recordings.ts';
+import { readRecording } from '../../../support/recordings.ts';
 import { runInProcess } from '../../../support/run-in-process.ts';
 import { slips } from '../../../support/yaml-slips.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
@@ -154,7 +158,17 @@ describe('Secrets with unknown names', function () {
 	before(() => (folder = makeTempDir('planted')));
 	after(() => removeTempDir(folder));
 
-	it('reach no recording from the files, processes, logs and events of a host', async () => {
+	/** The facts reach the state as in a live run, and not through the reader of recordings. */
+	async function keepAndRead({ facts, gaps, takenAt }): Promise<string> {
+		const { signal } = new AbortController();
+		const options = { settings: defaultSettings, only: [], states: { usesKept: true } };
+		const run = await judgeAsked({ facts, gaps }, [], { name: '' }, options, takenAt, signal);
+		await keepStateOf(run, signal);
+		const stored = await listStates(run.state.summary.identity, assert.fail);
+		return JSON.stringify([stored, await readGroups(stored[0], signal)]);
+	}
+
+	it('reach no recording and no kept state from the files, processes, logs and events of a host', async () => {
 		const recording = JSON.parse(readNodeRecordings().healthy);
 		const { state } = recording.facts.hosts[0];
 		// Each file also with a typing mistake in each line.
@@ -181,6 +195,35 @@ describe('Secrets with unknown names', function () {
 		const linesOf = ({ facts }) => facts.hosts[0].state.files.map(file => file.text.split('\n').length);
 		assert.deepEqual(linesOf(JSON.parse(text)), linesOf(recording));
 		assertClean(text);
+		const kept = await keepAndRead(recording);
+		assert.ok(kept.includes('/etc/planted/0'));
+		assertClean(kept);
+	});
+
+	it('reach no kept state from objects', async () => {
+		const recording = JSON.parse(readRecording('servers/dns-service-before'));
+		const { deployments, services, configMaps, nodes, pods } = recording.facts;
+		const ofEtcd = pods.objects.find(({ metadata }) => metadata.name.startsWith('etcd-'));
+		const container = {
+			name: 'backup',
+			command: ['sh', '-c', 'mc alias set a https://b ¤ §'],
+			args: ['--¤=§', '§'],
+			env: [{ name: '¥', value: '§' }],
+			livenessProbe: { httpGet: { path: '/a?¤=§', port: 80, httpHeaders: [{ name: '¤', value: '§' }] } },
+		};
+		const spec = { containers: [container], volumes: [{ name: 'a', flexVolume: { options: { '¤': '§' } } }] };
+		Object.assign(deployments.objects[0].spec, JSON.parse(plant(JSON.stringify({ template: { spec } }))));
+		ofEtcd.spec.containers[0].command.push(...plant('--¤=§ --initial-cluster-token=§').split(' '));
+		for (const { metadata } of [deployments, services, nodes].flatMap(({ objects }) => objects)) {
+			metadata.annotations = { [plant('¤')]: plant('§') };
+		}
+		for (const { data = {} } of configMaps.objects) {
+			Object.keys(data).forEach(key => (data[key] += plant('\n# §\n¤: §\n')));
+			data[plant('¤')] = plant('§');
+		}
+		const kept = await keepAndRead(recording);
+		assert.ok(kept.includes('"name":"backup"'));
+		assertClean(kept);
 	});
 
 	it('reach neither events nor their history', () => {

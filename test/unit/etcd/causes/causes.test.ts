@@ -477,12 +477,9 @@ describe('causes', () => {
 			value: 90_000 / (1 + index),
 		}));
 		const facts = factsOf({ alarms, apiServerMetrics, statuses: except(statuses, 1, answering(1, full)) });
-		const about = { name: '', takenAt: now, causes: allCauses, changes: ['m1 started 5 s ago'] };
+		const about = { name: '', takenAt: now, causes: allCauses };
 		const [first] = explain(diagnose(allChecks, { facts, gaps: {} }, defaultSettings, about)).causes;
-		assert.deepEqual(first?.evidence.slice(1), [
-			'Most objects are events (90000), pods (45000).',
-			'Recent changes: m1 started 5 s ago.',
-		]);
+		assert.deepEqual(first?.evidence.slice(1), ['Most objects are events (90000), pods (45000).']);
 	});
 
 	it('use the log of a member to explain why it is down', () => {

@@ -2,8 +2,11 @@ import assert from 'node:assert/strict';
 import { judgeRecorded } from '../../../support/judged-drills.ts';
 
 const denied = 'kubernetes/component-without-access';
+/** The lab of these recordings also lacked a binding of kubeadm. */
 const causesOf = (name: string, edit?: (facts) => unknown) =>
-	judgeRecorded(`servers/coredns-role-${name}`, edit).causes.map(({ cause }) => cause);
+	judgeRecorded(`servers/coredns-role-${name}`, edit)
+		.causes.map(({ cause }) => cause)
+		.filter(cause => cause !== 'kubernetes/nodes-cannot-join');
 const roleOf = facts => facts.clusterRoles.objects.find(({ metadata }) => metadata.name === 'system:coredns');
 
 describe('A denial of CoreDNS', () => {
@@ -11,7 +14,7 @@ describe('A denial of CoreDNS', () => {
 	const soonAfter = facts => (facts.now -= 80_000);
 
 	it('ends once the denials have stopped, even if the roles cannot be read', () => {
-		assert.equal(judgeRecorded('servers/coredns-role-restored').exitCode, 0);
+		assert.equal(judgeRecorded('servers/coredns-role-restored', facts => delete facts.roles).exitCode, 0);
 		assert.deepEqual(
 			causesOf('restored', facts => delete facts.clusterRoles),
 			[],

@@ -32,10 +32,14 @@ describe('Reading the access settings of kubelets', () => {
 		return { found: [...found], asked };
 	}
 
-	it('keeps only those settings, of the kubelets that run and respond', async () => {
+	it('keeps only known settings, of the kubelets that run and respond', async () => {
 		const { found, asked } = await read(['w-1', 'broken', 'stopped'], true);
 		assert.deepEqual(found, [
-			{ node: 'w-1', settings: { 'authorization-mode': 'AlwaysAllow', 'anonymous-auth': 'true' } },
+			{
+				node: 'w-1',
+				settings: { 'authorization-mode': 'AlwaysAllow', 'anonymous-auth': 'true' },
+				config: { 'authentication.anonymous.enabled': 'true', 'authorization.mode': 'AlwaysAllow' },
+			},
 		]);
 		assert.deepEqual(asked, ['/api/v1/nodes/w-1/proxy/configz', '/api/v1/nodes/broken/proxy/configz']);
 	});

@@ -1,0 +1,31 @@
+import { explain } from '../../engine/explain.ts';
+import { listSigns } from '../../engine/failures.ts';
+import type { ClusterSettings, StateGroup } from '../../model/states/kept-state.ts';
+import type { Run } from '../diagnosis.ts';
+import type { LeadSource } from '../leads/lead-source.ts';
+import { identifyCluster } from './identity.ts';
+import type { ReadAt } from './state-source.ts';
+
+/** A state with the sources that can say what a difference in it means. */
+export interface TakenState extends ClusterSettings {
+	readonly sources: readonly LeadSource[];
+}
+
+/** The state that a run shows. By default, all its facts are from its start. */
+export function* takingState(
+	{ collected: { facts }, report }: Run,
+	sources: readonly LeadSource[],
+	readAt: ReadAt = () => report.takenAt,
+): Generator<void, TakenState> {
+	const groups: StateGroup[] = [];
+	for (const { states } of sources) {
+		groups.push(...(yield* states.readGroups(facts, readAt)));
+	}
+	const summary = {
+		takenAt: report.takenAt,
+		identity: identifyCluster(facts),
+		signs: listSigns(explain(report)),
+		groups: groups.map(({ name, readAt }) => ({ name, readAt })),
+	};
+	return { summary, groups, sources };
+}

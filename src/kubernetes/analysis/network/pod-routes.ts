@@ -1,0 +1,52 @@
+import { overlap, parseSubnet } from '../../../base/formats/ip.ts';
+import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
+import type { Facts } from '../../../model/facts.ts';
+import type { Route } from '../../../model/host.ts';
+import { textOf } from '../../../model/kubernetes.ts';
+import { isReady } from '../nodes.ts';
+import { isOlder } from '../time.ts';
+
+/** The pods of another node, to which a host has no route. */
+export interface MissingRoute {
+	readonly machine: Machine;
+	readonly node: string;
+	readonly range: string;
+	/** The route that another host has to the pods of some node. */
+	readonly example: Route & { readonly host: string };
+}
+
+/** A network plugin adds the routes to a new node within seconds. Quorum default. */
+const joiningMs = 120_000;
+
+/**
+ * Only if another host shows that this cluster has a route for the range of each node. Other network plugins have ranges of their
+ * own, and in a cloud, the default route leads to all pods.
+ */
+export function findMissingRoutes({ hosts, nodes, now }: Pick<Facts, 'hosts' | 'nodes' | 'now'>): MissingRoute[] {
+	const ranges = nodes.objects.flatMap(node => {
+		const range = textOf(node, 'spec', 'podCIDR') ?? '';
+		const isSettled = isReady(node) && isOlder(now, node.metadata.creationTimestamp, joiningMs);
+		return isSettled && /^[\d./]+$/.test(range) ? [{ node: node.metadata.name, range }] : [];
+	});
+	const machines = machinesOf(hosts).filter(({ state }) => ranges.some(({ node }) => node === state.nodeName));
+	const listOthers = ({ state }: Machine) => ranges.filter(({ node }) => node !== state.nodeName);
+	const examples = machines.flatMap(machine =>
+		(machine.state.routes ?? [])
+			.filter(({ to, via }) => via !== undefined && listOthers(machine).some(({ range }) => range === to))
+			.slice(0, 1)
+			.map(route => ({ ...route, host: machine.name })),
+	);
+	return machines.flatMap(machine => {
+		const { routes } = machine.state;
+		const example = examples.find(({ host }) => host !== machine.name);
+		const lacking = routes
+			? listOthers(machine).filter(({ range }) => !routes.some(route => leadsTo(route, range)))
+			: [];
+		return example ? lacking.map(each => ({ ...each, machine, example })) : [];
+	});
+}
+
+function leadsTo({ to, refusal }: Route, range: string): boolean {
+	const [target, pods] = [parseSubnet(to), parseSubnet(range)];
+	return !refusal && target !== undefined && pods !== undefined && overlap(target, pods);
+}

@@ -1,0 +1,128 @@
+import assert from 'node:assert/strict';
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { keepStateOf } from '../../../../src/app/states/earlier-state.ts';
+import { areSameCluster } from '../../../../src/app/states/identity.ts';
+import { chooseKeptStates, maxStateBytes } from '../../../../src/app/states/retention.ts';
+import { listStates, readGroups } from '../../../../src/app/states/state-store.ts';
+import { compareWithKept, listChanges, runOf } from '../../../support/compared-runs.ts';
+import { emptyState } from '../../../support/own-state.ts';
+
+const { signal } = new AbortController();
+const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
+
+describe('The kept states of a cluster', () => {
+	const usual = process.env['XDG_STATE_HOME'];
+	let healthy, broken, folder;
+	before(() => {
+		[healthy, broken] = [runOf('servers/dns-service-before'), runOf('servers/dns-service-created-again')];
+	});
+	beforeEach(() => (process.env['XDG_STATE_HOME'] = folder = emptyState()));
+	after(() => (process.env['XDG_STATE_HOME'] = usual));
+	const listFiles = (pattern: string) => globSync(join(folder, 'quorum', 'states', '*', pattern)).sort();
+	const later = (run, ms: number) => {
+		const { summary, groups } = run.state;
+		const move = group => ({ ...group, readAt: group.readAt + ms });
+		const moved = { ...summary, takenAt: summary.takenAt + ms, groups: summary.groups.map(move) };
+		return { ...run, state: { summary: moved, groups: groups.map(move) } };
+	};
+
+	it('are read as they were written, and only by their owner', async () => {
+		await keepStateOf(healthy, signal);
+		const [stored] = await listStates(healthy.state.summary.identity, assert.fail);
+		assert.deepEqual(await readGroups(stored, signal), JSON.parse(JSON.stringify(healthy.state.groups)));
+		assert.deepEqual(
+			listFiles('*').map(file => statSync(file).mode & 0o77),
+			[0, 0],
+		);
+	});
+
+	it('show the change, however often the broken cluster was diagnosed since', async () => {
+		await keepStateOf(healthy, signal);
+		for (let count = 9; count > 0; count--) await keepStateOf(later(broken, -count * 100), signal);
+		assert.match(listChanges((await compareWithKept(broken)).report)[0], /clusterIP 10\.96\.0\.10 →/);
+		assert.equal(listFiles('*.json').length, 2);
+	});
+
+	it('are not used for another cluster', async () => {
+		await keepStateOf(runOf('nodes/healthy'), signal);
+		assert.equal(listFiles('*.json').length, 1);
+		assert.deepEqual(await listStates(broken.state.summary.identity, assert.fail), []);
+	});
+
+	for (const [problem, pattern, damage] of [
+		['cut off', '*.gz', bytes => bytes.subarray(0, 500)],
+		['of a newer version', '*.json', bytes => String(bytes).replace('"format":1', '"format":2')],
+	]) {
+		it(`give a note, and stay as they are, if one is ${problem}`, async () => {
+			await keepStateOf(healthy, signal);
+			const [file] = listFiles(pattern);
+			const damaged = Buffer.from(damage(readFileSync(file)));
+			writeFileSync(file, damaged);
+			const run = await keepStateOf(await compareWithKept(broken), signal);
+			assert.ok(run.report.notes.some(note => note.includes('was not compared') && note.includes(file)));
+			assert.deepEqual(readFileSync(file), damaged);
+		});
+	}
+
+	it('do not disturb a diagnosis if their folder cannot be written', async () => {
+		writeFileSync(folder, 'A file is in the way.');
+		assert.deepEqual((await keepStateOf(healthy, signal)).report, healthy.report);
+		const { report } = await keepStateOf(await compareWithKept(broken), signal);
+		assert.deepEqual(report.causes, broken.report.causes);
+		assert.match(report.notes.join(), /keeps no states/);
+	});
+});
+
+describe('The states that stay', () => {
+	const stateAt = (takenAt: number, signs: string[] = [], name = 'services', bytes = 1000) => ({
+		summary: { takenAt, signs, groups: [{ name, readAt: takenAt }] },
+		bytes,
+	});
+	const keepEach = (states: object[]) =>
+		states.reduce((kept, state) => chooseKeptStates([...kept, state], state.summary.takenAt), []);
+	const every = (stepMs: number, count: number, make = stateAt) =>
+		Array.from({ length: count }, (_, index) => make(index * stepMs));
+
+	it('are few after a month of watching, and reach back an hour, a day and a week', () => {
+		const all = every(5 * minuteMs, 30 * 288);
+		const ages = keepEach(all).map(({ summary }) => all.at(-1).summary.takenAt - summary.takenAt);
+		assert.ok(ages.length <= 7 && ages.includes(0), ages.join());
+		for (const wanted of [hourMs, dayMs, 7 * dayMs]) {
+			assert.ok(
+				ages.some(age => age >= wanted && age <= 2 * wanted),
+				`${wanted} in ${ages.join()}`,
+			);
+		}
+	});
+
+	it('include the last one before a fault that lasts for a month', () => {
+		const kept = keepEach(every(hourMs, 720, at => stateAt(at, at > 5 * hourMs ? ['old', 'new'] : ['old'])));
+		assert.ok(kept.some(({ summary }) => summary.takenAt === 5 * hourMs));
+	});
+
+	it('include the last one of the hosts, while only the API server is read', () => {
+		const ofHosts = stateAt(-1, [], 'files of cp-1');
+		assert.ok(keepEach([ofHosts, ...every(hourMs, 720)]).includes(ofHosts));
+	});
+
+	it('fit the limit, the one before the fault first', () => {
+		const sized = (at: number) => stateAt(at, at > dayMs ? ['down'] : [], 'services', 0.6 * maxStateBytes);
+		const [before, after] = [sized(dayMs), sized(2 * dayMs)];
+		assert.deepEqual(chooseKeptStates([sized(0), before, after], 2 * dayMs), [before]);
+	});
+});
+
+describe('Two states are of the same cluster', () => {
+	const own = { uid: 'a', authorities: ['CN=kubernetes 1'], places: ['cp-1 10.0.0.1'] };
+
+	it('by the host, while the API server is down', () => {
+		assert.equal(areSameCluster(own, { authorities: own.authorities, places: own.places }), true);
+	});
+
+	it('not if it was created again on the same host, or only shares its CA', () => {
+		assert.equal(areSameCluster(own, { ...own, uid: 'b' }), false);
+		assert.equal(areSameCluster(own, { authorities: ['CN=kubernetes 2'], places: own.places }), false);
+		assert.equal(areSameCluster(own, { authorities: own.authorities, places: ['cp-1 10.9.0.1'] }), false);
+	});
+});
