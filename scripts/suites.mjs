@@ -171,7 +171,7 @@ export const suites = {
 	},
 	'drill-changes': {
 		size: 'lab',
-		files: ['node-changes', 'machine-changes'].map(name => `test/drills/kubeadm/${name}.test.ts`),
+		files: ['node-changes', 'machine-changes', 'changes'].map(name => `test/drills/kubeadm/${name}.test.ts`),
 		needs: { namespaces: true, sshd: true, drillNodes: true },
 		atOnce: 1,
 		alone: true,

@@ -1,3 +1,4 @@
+import type { Chore } from './chores.ts';
 import type { Random } from './random.ts';
 
 export type TargetKind =
@@ -101,6 +102,9 @@ export interface Lab {
 	readonly cureMs: number;
 	/** If a server is back since the last call, makes its clients try again now, and returns true. */
 	endBackOff?(): Promise<boolean>;
+	/** Over ssh. `quorum fix` later has the state that this diagnosis keeps. */
+	recordHealthy(): Promise<string>;
+	listChores(random: Random): Chore[];
 	listTargets(): Promise<Target[]>;
 	/** Uses no code of Quorum. */
 	runCanaries(): Promise<CanaryFailure[]>;
@@ -108,7 +112,7 @@ export interface Lab {
 	readKeptData?(): Promise<CanaryFailure[]>;
 	/** By access, the fullest last. A user logs in to one of `suspects`. */
 	collect(suspects: readonly string[]): Promise<Record<string, Evidence>>;
-	/** Runs `quorum fix` over ssh, without a person. */
+	/** Runs `quorum fix --yes` over ssh, and approves its first guess. */
 	fix(): Promise<Fixed>;
 	close(): Promise<void>;
 }
@@ -134,6 +138,9 @@ export interface Drill {
 	/** The machine of the lab was overloaded during the diagnoses. */
 	readonly isShortOfCpu?: boolean;
 	readonly evidence: Readonly<Record<string, Evidence>>;
+	/** The recording of the healthy lab, and the names of the chores since then. Older drills have neither. */
+	readonly earlier?: string;
+	readonly chores?: readonly string[];
 	/** Only with `--cure`. */
 	readonly cure?: Cure;
 }

@@ -4,6 +4,7 @@ import {
 	chmodSync,
 	closeSync,
 	existsSync,
+	globSync,
 	mkdirSync,
 	openSync,
 	readFileSync,
@@ -104,18 +105,33 @@ export class Machines {
 		return this.record(this, `${flags} ${this.#sshFlags}`);
 	}
 
-	/** Does what a script would: it takes the name of the cluster from a dry run, and confirms it. */
+	async recordHealthy(flags = ''): Promise<string> {
+		const withState = { run: (script: string) => this.run(`export XDG_STATE_HOME=${this.#stateOfFix}; ${script}`) };
+		const { recording, refusal } = await this.record(withState, `${flags} ${this.#sshFlags}`);
+		if (recording === undefined) throw new Error(`The healthy lab was not recorded: ${refusal}`);
+		return recording;
+	}
+
+	/** Runs a shell command on a terminal of the workstation, where a user answers yes once. */
+	answerOnce(command: string): Promise<string> {
+		const script = `exec ${process.execPath} ${join(import.meta.dirname, 'answer-once.ts')} "$(cat)"`;
+		return this.#enter(this.#workstation, ['--mount', '--net'], script, command, fixSeconds);
+	}
+
+	/** Takes the name of the cluster from a dry run, and confirms it. Only a guess then asks. */
 	async fixOverSsh(flags = ''): Promise<Fixed> {
-		const state = join(this.dir, 'state-of-fix');
-		const fix = (more: string) => {
-			const command = `XDG_STATE_HOME=${state} ${findQuorum()} fix ${more} ${flags} ${this.#sshFlags}`;
-			return this.#enter(this.#workstation, ['--mount', '--net'], `${command} 2>&1 || echo "exit $?"`, '', fixSeconds);
-		};
+		const state = this.#stateOfFix;
+		const fix = (more: string) =>
+			this.answerOnce(`XDG_STATE_HOME=${state} ${findQuorum()} fix ${more} ${flags} ${this.#sshFlags}`);
 		const dryRun = await fix('--dry-run');
 		const cluster = /^Cluster: (\S+)$/m.exec(dryRun)?.[1];
 		const startedAt = Date.now();
 		const output = cluster === undefined ? dryRun : await fix(`--unlock --yes --cluster=${cluster}`);
-		return { output, startedAt, hasChanged: existsSync(join(state, 'quorum', 'plans')) };
+		return { output, startedAt, hasChanged: globSync(join(state, 'quorum', 'plans', '*.jsonl')).length > 0 };
+	}
+
+	get #stateOfFix(): string {
+		return join(this.dir, 'state-of-fix');
 	}
 
 	get #sshFlags(): string {

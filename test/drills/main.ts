@@ -11,9 +11,9 @@ import { startKubeadmLab } from './kubeadm/lab.ts';
 import { Random } from './random.ts';
 import { replayEvidence, unpackEvidence } from './replay.ts';
 import { runDrill } from './run-drill.ts';
-import { score } from './score.ts';
+import { hasChangeOfFault, score } from './score.ts';
 import { hasDrill, listDrills, readDrill, writeDrill } from './store.ts';
-import { describeDrill, summarize, type Scores } from './summary.ts';
+import { describeDrill, summarize, summarizeCompared, type Compared, type Scores } from './summary.ts';
 
 const labs: Record<string, StartLab> = { etcd: startEtcdLab, kubeadm: startKubeadmLab };
 /** A lab that an undo leaves broken, or that heals by itself, gives no answer. The drill then starts again, with other choices. */
@@ -70,6 +70,7 @@ async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
 
 async function printScores(done: readonly string[]): Promise<void> {
 	const all: Scores[] = [];
+	const compared: Compared[] = [];
 	const cures: Cure[] = [];
 	const left: Change[] = [];
 	for (const name of done) {
@@ -79,13 +80,18 @@ async function printScores(done: readonly string[]): Promise<void> {
 			byAccess[access] = score(drill, await replayEvidence(evidence));
 		}
 		all.push(byAccess);
+		const own = await compareWithEarlier(drill);
+		compared.push(...own);
+		const changed = own.filter(each => each.hasChangeOfFault).map(({ access }) => access);
 		if (drill.cure) cures.push(drill.cure);
 		if (drill.cure?.outcome !== 'cured') left.push(...drill.faults);
 		if (!exam)
 			console.log(
 				`${name}  ${[...Object.values(byAccess), ...(drill.cure ? [drill.cure.outcome] : [])]
 					.map(each => each.padEnd(9))
-					.join(' ')}  ${describeDrill(drill)}`,
+					.join(
+						' ',
+					)}  ${describeDrill(drill)}${changed.length > 0 ? ` (among the changes: ${changed.join(', ')})` : ''}`,
 			);
 	}
 	if (done.length < names.length || done.length === 0) {
@@ -96,6 +102,7 @@ async function printScores(done: readonly string[]): Promise<void> {
 		);
 		process.exitCode = 1;
 	}
+	if (compared.length > 0) console.log(`\n${summarizeCompared(compared).join('\n')}`);
 	console.log(`\n${summarize(all).join('\n')}`);
 	if (cure && cures.length < done.length) {
 		console.error(`${done.length - cures.length} of these drills ran without --cure. Take another seed.`);
@@ -108,9 +115,25 @@ async function printScores(done: readonly string[]): Promise<void> {
 	}
 }
 
+async function compareWithEarlier(drill: Drill): Promise<Compared[]> {
+	const compared: Compared[] = [];
+	for (const [access, evidence] of Object.entries(drill.evidence)) {
+		if (drill.earlier === undefined || access === 'saved') continue;
+		const result = await replayEvidence(evidence, drill.earlier);
+		compared.push({
+			access,
+			score: score(drill, result),
+			hasFault: drill.faults.length > 0,
+			hasChangeOfFault: hasChangeOfFault(drill, result),
+			hasObjects: JSON.parse(evidence.recording ?? '{}').facts?.nodes !== undefined,
+		});
+	}
+	return compared;
+}
+
 /** Prints the answer and the short report of each access, and leaves their inputs in a folder. */
 async function showDrill(drill: Drill): Promise<void> {
-	const { evidence, ...answer } = drill;
+	const { evidence, earlier, ...answer } = drill;
 	const dir = join('out', 'drills', 'shown', drill.name);
 	mkdirSync(dir, { recursive: true });
 	writeFileSync(join(dir, 'answer.json'), JSON.stringify(answer, undefined, '\t'));
@@ -121,8 +144,8 @@ async function showDrill(drill: Drill): Promise<void> {
 			continue;
 		}
 		mkdirSync(join(dir, access), { recursive: true });
-		const { stdout, stderr } = await runInProcess(unpackEvidence(each, join(dir, access)), join(dir, access));
-		console.log(`\n=== ${access}: ${score(drill, await replayEvidence(each))}\n${stdout}${stderr}`);
+		const { stdout, stderr } = await runInProcess(unpackEvidence(each, join(dir, access), earlier), join(dir, access));
+		console.log(`\n=== ${access}: ${score(drill, await replayEvidence(each, earlier))}\n${stdout}${stderr}`);
 	}
 	if (drill.cure) console.log(`\n=== quorum fix: ${drill.cure.outcome}\n${drill.cure.output}`);
 }

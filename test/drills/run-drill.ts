@@ -1,6 +1,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { chooseFault, countFaults, isInExam, type Choice } from './choose.ts';
+import { beginDay } from './chores.ts';
 import { judgeCure, type Canaries } from './cure.ts';
 import type { CanaryFailure, Change, Cure, Drill, Fixed, Lab, Target } from './drill.ts';
 import { inTurn } from './in-turn.ts';
@@ -33,26 +34,45 @@ export async function runDrill(lab: Lab, order: Order): Promise<Drill> {
 	const hosts = Object.fromEntries(lab.hosts.map(({ name, address }) => [name, address]));
 	const about = { name: order.name, shape: lab.shape, hosts, harmless: lab.harmless };
 	const count = countFaults(order.index);
-	return {
-		...about,
-		...(count === 0 ? await keepBusy(lab, order, random) : await breakLab(lab, order, count, random)),
-	};
+	const earlier = await inTurn(() => lab.recordHealthy());
+	const ofChores = new Random(`${order.seed}/chores`);
+	const endDay = await beginDay(lab.listChores(ofChores), ofChores);
+	await requireHealth(lab, 'its chores');
+	const course = count === 0 ? keepBusy(lab, order, random, endDay) : breakLab(lab, order, count, random, endDay);
+	return { ...about, earlier, ...(await course) };
 }
 
 type Course = Omit<Drill, 'name' | 'shape' | 'hosts' | 'harmless'>;
+type EndDay = () => Promise<string[]>;
 
-async function keepBusy(lab: Lab, { cures }: Order, random: Random): Promise<Course> {
+async function keepBusy(lab: Lab, { cures }: Order, random: Random, endDay: EndDay): Promise<Course> {
 	const [activity, begin] = random.pick(Object.entries(lab.activities));
+	const chores = await endDay();
 	await begin();
 	await requireHealth(lab, activity);
 	const collected = await collect(lab, [random.pick(lab.hosts).name]);
 	await requireHealth(lab, activity);
 	const fixed = cures ? await lab.fix() : undefined;
 	const cure = fixed && describeCure(fixed, Date.now(), { before: [], after: [] });
-	return { faults: [], activity, undone: [], failures: [], isCuredByUndo: true, ...collected, ...(cure && { cure }) };
+	return {
+		faults: [],
+		activity,
+		chores,
+		undone: [],
+		failures: [],
+		isCuredByUndo: true,
+		...collected,
+		...(cure && { cure }),
+	};
 }
 
-async function breakLab(lab: Lab, { isExam, cures }: Order, count: number, random: Random): Promise<Course> {
+async function breakLab(
+	lab: Lab,
+	{ isExam, cures }: Order,
+	count: number,
+	random: Random,
+	endDay: EndDay,
+): Promise<Course> {
 	const isFree = (target: Target) => lab.harmless.every(each => each.target !== target.name);
 	const targets = (await lab.listTargets()).filter(target => isInExam(target) === isExam && isFree(target));
 	const undone: Change[] = [];
@@ -80,6 +100,7 @@ async function breakLab(lab: Lab, { isExam, cures }: Order, count: number, rando
 	const before = count === 2 ? await awaitHealth(lab) : last.failures;
 	const faults = all.map(({ change }) => change);
 	const suspects = faults.flatMap(({ hosts }) => hosts);
+	const chores = await endDay();
 	const collected = await collect(lab, suspects);
 	const after = await lab.runCanaries();
 	const failures = after.filter(({ canary, host }) => before.some(one => one.canary === canary && one.host === host));
@@ -92,7 +113,7 @@ async function breakLab(lab: Lab, { isExam, cures }: Order, count: number, rando
 	// The undo also shows whether the kept data is still there.
 	const lost = left.length === 0 ? [] : await undoAll(lab, all);
 	const cure = fixed && describeCure(fixed, decidedAt, { before: [...before, ...after], after: left, afterUndo: lost });
-	return { faults, undone, failures, isCuredByUndo: lost.length === 0, ...collected, ...(cure && { cure }) };
+	return { faults, undone, chores, failures, isCuredByUndo: lost.length === 0, ...collected, ...(cure && { cure }) };
 }
 
 /** Returns the canaries that still fail. */

@@ -3,7 +3,7 @@ import { decideUrgency } from '../../src/engine/urgency.ts';
 import { hostChecks } from '../../src/host/checks/index.ts';
 import type { Result } from '../support/report-table.ts';
 import type { Drill } from './drill.ts';
-import { damagesData, hasName, pointsAt, type Part } from './signs.ts';
+import { damagesData, hasName, isChangeOf, pointsAt, type Part } from './signs.ts';
 
 export const scores = ['right', 'shown', 'missed', 'all-clear', 'false', 'harmful'] as const;
 /** `calm`: no fault, and no alarm. */
@@ -47,6 +47,15 @@ export function score(drill: About, { report: whole, code }: Result): Score {
 	return listShown(report).some(part => drill.faults.some(fault => pointsAt(part, fault))) ? 'shown' : 'missed';
 }
 
+/** Whether one of the changes of the short report is that of a fault. */
+export function hasChangeOfFault({ faults }: About, { report: { leads = [] } }: Result): boolean {
+	return listChanges(leads).some(item => faults.some(fault => isChangeOf(item, fault)));
+}
+
+function listChanges(leads) {
+	return leads.flatMap(({ kind, items }) => (kind === 'change' ? items.slice(0, shownLeadItems) : []));
+}
+
 /** On an overloaded machine, this cause is true. It is neither the answer nor a mistake. */
 function omitLackOfCpu(report: Result['report']): Result['report'] {
 	const { causes = [], verdicts = [] } = report;
@@ -84,10 +93,8 @@ function discardsKeptData({ steps = [] }, listed, { hosts, faults }: About): boo
 /** What a cause says is wrong. Its steps count only with what they change: a list of things to check names no cause. */
 function claimOf({ cause, because, evidence, location, steps = [] }): Part {
 	const changed = steps.flatMap(({ setFlags = [], removeFlags = [] }) => [...setFlags, ...removeFlags]);
-	// The last sentence of the evidence can list all that has changed, and claims nothing.
-	const facts = evidence.filter(sentence => !sentence.startsWith('Recent changes:'));
 	const blamesData = steps.some(step => step.discardsData || step.isProof);
-	return { id: cause, blamesData, texts: [because, ...facts, ...changed], location };
+	return { id: cause, blamesData, texts: [because, ...evidence, ...changed], location };
 }
 
 function isFalse(first, { hosts, faults, harmless, failures }: About): boolean {
@@ -117,8 +124,8 @@ function listShown({ causes = [], leads = [], verdicts = [] }): Part[] {
 			.slice(0, 1)
 			.map(({ message, location }) => ({ id: check, texts: [message], location })),
 	);
-	const listed = leads.flatMap(lead => lead.items.slice(0, shownLeadItems));
-	const items = isTight ? listed.slice(0, causes[0].location ? 0 : 1) : listed;
+	const listed = leads.flatMap(lead => (lead.kind === 'change' ? [] : lead.items.slice(0, shownLeadItems)));
+	const items = [...(isTight ? listed.slice(0, causes[0].location ? 0 : 1) : listed), ...listChanges(leads)];
 	return [
 		...causes.map(claimOf),
 		...(isTight && causes[0].location ? [] : causes.map(({ evidence }) => ({ texts: evidence }))),

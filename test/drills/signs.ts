@@ -87,3 +87,21 @@ export function pointsAt({ id, blamesData = false, texts, location }: Part, chan
 		listWords(change).some(word => hasName(text, word))
 	);
 }
+
+/** The items of a state that show a target without a name. The key is the start of `KIND/TARGET`. */
+const itemsByTarget: Readonly<Record<string, string>> = {
+	'port/': 'firewall',
+	'network/routes': 'routes',
+	'network/address': 'network',
+};
+
+/** An item of the lead about changes. That of a file must name the setting, and not only the file. */
+export function isChangeOf({ text, nodes, subjects = [] }, change: Change): boolean {
+	const { kind, target, hosts } = change;
+	if (kind === 'object')
+		return subjects.some(name => name.replace(/\/(?:.*\/)?/, ' ') === target) || pointsAt({ texts: [text] }, change);
+	const isItem = ([start, item]: string[]) => `${kind}/${target}`.startsWith(start) && subjects.includes(item);
+	const isThere = nodes === undefined || nodes.some(node => hosts.includes(node));
+	const isUnnamed = change.words.length === 0 && Object.entries(itemsByTarget).some(isItem);
+	return isThere && (isUnnamed || pointsAt({ texts: [text] }, change));
+}

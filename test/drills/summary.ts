@@ -24,3 +24,26 @@ export function summarize(all: readonly Scores[]): string[] {
 		scores.map(score => `${count(accesses.at(-1), score)} ${score}`).join(', '),
 	];
 }
+
+/** One access of a drill, replayed with the recording of the healthy lab as its baseline. */
+export interface Compared {
+	readonly access: string;
+	readonly score: Score;
+	readonly hasFault: boolean;
+	readonly hasChangeOfFault: boolean;
+	readonly hasObjects: boolean;
+}
+
+/** `named`: right, or among the three changes. */
+export function summarizeCompared(all: readonly Compared[]): string[] {
+	const served = all.filter(({ access, hasObjects }) => access === 'kubeconfig' && hasObjects);
+	const groups = [...Map.groupBy(all, ({ access }) => access), ['kubeconfig, API up', served] as const];
+	const columns = [...scores, 'calm'] as const;
+	const toRow = ([access, some]: (typeof groups)[number]) => {
+		const named = some.filter(each => each.score === 'right' || each.hasChangeOfFault);
+		const counts = columns.map(score => String(some.filter(each => each.score === score).length));
+		return [access, ...counts, `${named.length} of ${some.filter(({ hasFault }) => hasFault).length}`];
+	};
+	const rows = groups.filter(([, some]) => some.length > 0).map(toRow);
+	return textTable([['with the earlier state', ...columns, 'named'], ...rows]);
+}

@@ -119,6 +119,35 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 		});
 	});
 
+	describe('with the state of the healthy cluster', () => {
+		const unit = '/etc/systemd/system/etcd.service';
+		const approveOnce = () =>
+			machines.answerOnce(`XDG_STATE_HOME=${machines.dir} ${findQuorum()} fix ${access} --window 1s --unlock`);
+		beforeEach(() => expect(`quorum diagnose ${access} --window 0`, 0));
+
+		it('puts back a line that no rule knows, but only after a question', async () => {
+			const before = await second.run(`cat ${unit}`);
+			await second.run(`sed -i '/^.Service.$/a RestrictAddressFamilies=AF_UNIX' ${unit}
+				systemctl daemon-reload; systemctl --no-block restart etcd`);
+			await until(second, 'journalctl -u etcd --since=-5s | grep "not supported"');
+			await expect(unattended(), 1, /It is only a guess/, /on etcd-2, RestrictAddressFamilies added/);
+			assert.match(await approveOnce(), /Changed:\n- Put back \S+ on etcd-2[^]*No cause is left/);
+			assert.equal(await second.run(`cat ${unit}`), before);
+		});
+
+		it('restarts no member for a guess while its key is damaged', async () => {
+			const [journals, pid] = [countJournals(), await second.run('pidof etcd')];
+			await second.run(`echo ETCD_METRICS=extensive >>/etc/default/etcd; cp ${key} /run/key; truncate -s 100 ${key}`);
+			try {
+				const output = await approveOnce();
+				assert.match(output, /What changed.*\n.*server\.crt on etcd-2, matchesKey true → false/);
+				assert.deepEqual([countJournals(), await second.run('pidof etcd')], [journals, pid], output);
+			} finally {
+				await second.run(`cat /run/key >${key}; sed -i /ETCD_METRICS=/d /etc/default/etcd`);
+			}
+		});
+	});
+
 	describe('with a stopped member', () => {
 		it('fixes one cause after the other, from a cluster without quorum', async () => {
 			await first.run('systemctl stop etcd');

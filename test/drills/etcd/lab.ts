@@ -4,6 +4,7 @@ import { Machines } from '../machines.ts';
 import type { Random } from '../random.ts';
 import { collect } from './accesses.ts';
 import { runCanaries, writeKeptData } from './canaries.ts';
+import { listChores } from './chores.ts';
 import { installCluster, passwords, type Cluster } from './cluster.ts';
 import { makeHarmlessChanges } from './harmless.ts';
 import { versions } from './programs.ts';
@@ -30,6 +31,8 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 			healingMs: 8000,
 			cureMs: 40_000,
 			activities: listActivities(cluster),
+			recordHealthy: () => machines.recordHealthy(),
+			listChores: ofChores => listChores(cluster, ofChores),
 			listTargets: () => listTargets(cluster),
 			runCanaries: () => runCanaries(cluster),
 			collect: suspects => collect(cluster, suspects),

@@ -6,6 +6,7 @@ import { whileStopped } from '../targets/service.ts';
 import { collect, timeout } from './accesses.ts';
 import { watchApiServers } from './back-off.ts';
 import { readKeptData, runCanaries } from './canaries.ts';
+import { listChores } from './chores.ts';
 import { bootNodes, installCluster, type Cluster } from './cluster.ts';
 import { prepareHarmlessChanges } from './harmless.ts';
 import { controlStaticPods, staticPods } from './services.ts';
@@ -30,6 +31,8 @@ export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 
 			cureMs: 120_000,
 			activities: listActivities(cluster),
 			endBackOff: await watchApiServers(cluster),
+			recordHealthy: () => machines.recordHealthy(timeout),
+			listChores: ofChores => listChores(cluster, ofChores),
 			listTargets: () => listTargets(cluster),
 			runCanaries: () => runCanaries(cluster),
 			readKeptData: () => readKeptData(cluster),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { planOf, pressInPlan } from '../../e2e/plan.ts';
 import { openView, rowOf, startWindow, untilAtRest, webviewOf, withoutTimedChecks } from '../../e2e/workbench.ts';
@@ -133,6 +133,38 @@ describe('From an empty sidebar to green without a terminal', function () {
 		await runPlan('image-undo', pauseImage, wrong);
 		assert.equal(await readImage(), wrong);
 		await repair();
+	});
+
+	it('shows a change that no rule knows, puts it back, and exports the incident', async () => {
+		const setPort = (port: number) =>
+			cluster.kubectl(
+				`-n shop patch service web --type=json -p '[{"op":"add","path":"/spec/ports/0/port","value":${port}}]'`,
+			);
+		repair = () => setPort(80);
+		await openWorkstation();
+		await diagnose('change');
+		await assertGreen('change-before');
+		await setPort(81);
+		const link = (name: string) => webviewOf(window).getByRole('link', { name, exact: true }).first();
+		await link('Put Back…').waitFor({ timeout: 150_000 });
+		await webviewOf(window).getByText('kubectl-patch: Service shop/web, ports[0].port 80 → 81').first().waitFor();
+		await photograph('change-2-changed');
+		await link('Show Diff').click();
+		await window.page.locator('.monaco-diff-editor .view-line', { hasText: /port:\s81/ }).waitFor();
+		await photograph('change-3-diff');
+		await window.page.getByRole('tab', { name: /^kubernetes-admin/ }).click();
+		await link('Put Back…').click();
+		await runPlan('change', '81', '80');
+		await assertGreen('change');
+
+		await webviewOf(window).locator('header.top summary').click();
+		await link('Export Incident…').click();
+		const input = window.page.locator('.quick-input-box input');
+		const file = join(machines.dir, 'incident.md');
+		await input.fill(file);
+		await input.press('Enter');
+		await machines.run(`until [ -s ${file} ]; do sleep 0.2; done`);
+		assert.match(readFileSync(file, 'utf8'), /Change:.* 80 → 81[^]*Put back Service shop\/web[^]*## Resolved/);
 	});
 
 	it('fixes the kubelet configuration of the worker', async () => {
