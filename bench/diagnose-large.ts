@@ -1,23 +1,35 @@
+import { keepStateOf, type Baseline } from '../src/app/states/earlier-state.ts';
 import { defaultSettings } from '../src/engine/check.ts';
 import { connectedCluster } from './connected-cluster.ts';
 import { LongestTurn } from './longest-turn.ts';
 
 /** Diagnoses a large cluster like a VS Code window does: prints the time, and the longest time that it blocked. */
 const cluster = await connectedCluster();
-// The first run includes compilation.
+let baseline: Baseline | undefined;
+// The first run includes compilation. Each keeps its state, and the second compares with the first.
 for (const round of ['first', 'second']) {
 	const turns = new LongestTurn();
 	const since = performance.now();
 	let collected = since;
 	const run = await cluster.diagnose(
 		[],
-		{ timeoutMs: 30_000, windowMs: 0, deep: false, settings: defaultSettings, only: [], route: 'api' },
+		{
+			timeoutMs: 30_000,
+			windowMs: 0,
+			deep: false,
+			settings: defaultSettings,
+			only: [],
+			route: 'api',
+			states: { usesKept: true, baseline },
+		},
 		{
 			signal: AbortSignal.timeout(600_000),
 			progress: () => (collected = performance.now()),
 			bug: error => console.error(error),
 		},
 	);
+	await keepStateOf(run, AbortSignal.timeout(60_000));
+	baseline = run.state && { ...run.state, path: round };
 	const findings = run?.report.verdicts.filter(({ verdict }) => verdict.kind === 'failed').length ?? 0;
 	console.log(
 		`${round} diagnosis: ${((performance.now() - since) / 1000).toFixed(1)} s, ` +

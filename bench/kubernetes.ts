@@ -62,6 +62,7 @@ async function benchLists(): Promise<void> {
 		// The API server reads the objects that were written directly to etcd when it starts.
 		await server.restart();
 		const file = server.kubeconfig();
+		process.env['XDG_STATE_HOME'] = server.dir;
 		const here = import.meta.dirname;
 		const other = otherCheckout === undefined ? undefined : join(otherCheckout, 'bench');
 		for (const folder of other === undefined ? [here] : [other, here, here, other]) {
