@@ -32,7 +32,8 @@ function edit(file: ParsedFile, ...edits: FixEdit[]): Edits {
 }
 
 function readSite(site: Site, key: string, reader: Reader): FileSetting[] {
-	if (site.node.kind === 'scalar') {
+	// Without its quotes, the text of such a flag is a map.
+	if (site.node.kind === 'scalar' || (reader.component === 'etcd' && key.endsWith('-json'))) {
 		return [readField(site, key, reader)];
 	}
 	if (site.node.kind === 'map') {
@@ -81,7 +82,7 @@ function readField(site: Site, key: string, reader: Reader): FileSetting {
 	return {
 		key: identifyField(key, component, isPod),
 		name: String(path.findLast(step => typeof step === 'string')),
-		value: node.kind === 'scalar' ? node.text : '',
+		value: node.kind === 'scalar' ? node.text : '{…}',
 		line: findLine(site, reader),
 		form: 'field',
 		within,
