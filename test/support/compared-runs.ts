@@ -10,7 +10,11 @@ const { signal } = new AbortController();
 
 /** The run of a recording, with its state. An `edit` gets the facts and the whole recording, and makes them a model. */
 export function runOf(name: string, edit?: (facts, recording) => unknown) {
-	const recording = JSON.parse(readRecording(name));
+	return runOfText(readRecording(name), edit);
+}
+
+export function runOfText(text: string, edit?: (facts, recording) => unknown) {
+	const recording = JSON.parse(text);
 	edit?.(recording.facts, recording);
 	const run = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });
 	return { ...run, state: atOnce(takingState(run, leadSources)) };

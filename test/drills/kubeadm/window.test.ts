@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { planOf, pressInPlan } from '../../e2e/plan.ts';
 import { openView, rowOf, startWindow, untilAtRest, webviewOf, withoutTimedChecks } from '../../e2e/workbench.ts';
 import type { BrowserWindow } from '../../support/browser-window.ts';
+import { until } from '../../support/node-changes.ts';
 import { Machines } from '../machines.ts';
 import { bootNodes, installCluster, type Cluster } from './cluster.ts';
 import { manifestOf, paths, pauseImage } from './node-files.ts';
@@ -159,11 +160,10 @@ describe('From an empty sidebar to green without a terminal', function () {
 
 		await webviewOf(window).locator('header.top summary').click();
 		await link('Export Incident…').click();
-		const input = window.page.locator('.quick-input-box input');
-		const file = join(machines.dir, 'incident.md');
-		await input.fill(file);
-		await input.press('Enter');
-		await machines.run(`until [ -s ${file} ]; do sleep 0.2; done`);
+		await window.page.locator('.quick-input-list .monaco-list-row').first().waitFor();
+		const file = await window.page.locator('.quick-input-box input').inputValue();
+		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+		await until(machines, `[ -s '${file}' ]`, 20);
 		assert.match(readFileSync(file, 'utf8'), /Change:.* 80 → 81[^]*Put back Service shop\/web[^]*## Resolved/);
 	});
 

@@ -62,6 +62,10 @@ describe('quorum diagnose --baseline', () => {
 
 describe('The changes since an earlier state, in modelled variants of a recording', () => {
 	const compare = async (editBefore?, editNow?) => compareRuns(runOf(healthy, editBefore), runOf(broken, editNow));
+	const withOtherPort = facts => (objectIn(facts.services, 'web').spec.ports[0].port = 81);
+	/** Only the probe of the cart then fails, for no known reason. */
+	const withoutCause = facts =>
+		Object.assign(objectIn(facts.services, 'kube-dns').spec, { clusterIP: '10.96.0.10', clusterIPs: ['10.96.0.10'] });
 
 	it('have the change on which the fault depends before later routine', async () => {
 		const { report } = await compare(undefined, facts => {
@@ -94,23 +98,27 @@ describe('The changes since an earlier state, in modelled variants of a recordin
 	});
 
 	it('offer the old value of a field, on the condition that it still has the present one', async () => {
-		const run = await compare(facts => (objectIn(facts.services, 'web').spec.ports[0].port = 81));
+		const run = await compare(withOtherPort, withoutCause);
 		const [{ changes }] = listGuesses(run).map(({ putBack }) => putBack);
 		assert.deepEqual(changes[0].edits, [{ path: ['spec', 'ports', 0, 'port'], from: 80, to: 81 }]);
 	});
 
+	it('offer no change that a likely cause does not concern', async () => {
+		assert.deepEqual(listGuesses(await compare(withOtherPort)), []);
+	});
+
 	it('offer nothing for an object that another tool manages', async () => {
-		const run = await compare(
-			facts => (objectIn(facts.services, 'web').spec.ports[0].port = 81),
-			facts => (objectIn(facts.services, 'web').metadata.annotations = { 'meta.helm.sh/release-name': 'shop' }),
-		);
+		const run = await compare(withOtherPort, facts => {
+			withoutCause(facts);
+			objectIn(facts.services, 'web').metadata.annotations = { 'meta.helm.sh/release-name': 'shop' };
+		});
 		assert.match(listChanges(run.report).join(), /port 81 → 80/);
 		assert.deepEqual(listGuesses(run), []);
 	});
 
 	it('are no alarm and no guess if nothing fails', async () => {
 		const present = runOf(healthy);
-		const earlier = runOf(healthy, facts => (objectIn(facts.services, 'web').spec.ports[0].port = 81));
+		const earlier = runOf(healthy, withOtherPort);
 		const run = await compareRuns(earlier, present);
 		assert.deepEqual(listChanges(run.report), ['Service shop/web, ports[0].port 81 → 80']);
 		assert.equal(decideVerdict(run.report).exitCode, 0);

@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict';
+import { applyFileChange } from '../../../../src/host/changes/apply-edits.ts';
+import { findChanges } from '../../../../src/model/changes/find-changes.ts';
+import { listGuesses } from '../../../../src/model/states/suspect-change.ts';
+import { keptFolder, readDrill } from '../../../drills/store.ts';
+import { compareRuns, listChanges, runOfText } from '../../../support/compared-runs.ts';
+
+async function compare(name: string) {
+	const { earlier, evidence, chores } = readDrill(keptFolder, name);
+	assert.ok(chores.length > 10);
+	const before = runOfText(earlier);
+	return { before, run: await compareRuns(before, runOfText(evidence.ssh.recording)) };
+}
+
+function textOf({ collected }, { host, path }): string {
+	return collected.facts.hosts.find(({ name }) => name === host).state.files.find(file => file.path === path).text;
+}
+
+describe('Among the changes of a working day', () => {
+	it('that of the fault is first, and is the first guess', async () => {
+		const { run } = await compare('etcd-701-001');
+		assert.match(listChanges(run.report)[0], /on etcd-2, --advertise-client-urls \S+ → \S+/);
+		assert.match(listGuesses(run)[0].item.text, /--advertise-client-urls/);
+	});
+
+	it('a flag whose JSON has lost its quotes is one setting, and its fix is the earlier file', async () => {
+		const { before, run } = await compare('etcd-701-003');
+		assert.match(listChanges(run.report)[0], /on etcd-2, --log-rotation-config-json added: \{…\}$/);
+		const [fix] = findChanges(run.report.causes.flatMap(({ steps }) => steps));
+		for (const change of [fix, ...listGuesses(run)[0].putBack.changes]) {
+			assert.equal(applyFileChange(change, textOf(run, change)), textOf(before, change));
+		}
+	});
+
+	it('none is a guess beside a proved cause that names none', async () => {
+		const { run } = await compare('etcd-701-005');
+		assert.ok(run.changes.some(({ putBack }) => putBack));
+		assert.deepEqual(listGuesses(run), []);
+	});
+});
