@@ -38,11 +38,16 @@ export function findMissingRoutes({ hosts, nodes, now }: Pick<Facts, 'hosts' | '
 	);
 	return machines.flatMap(machine => {
 		const { routes } = machine.state;
-		const example = examples.find(({ host }) => host !== machine.name);
 		const lacking = routes
 			? listOthers(machine).filter(({ range }) => !routes.some(route => leadsTo(route, range)))
 			: [];
-		return example ? lacking.map(each => ({ ...each, machine, example })) : [];
+		return lacking.flatMap(({ node, range }) => {
+			// A node to which no host has a route can be reached in another way.
+			const knows = ({ state }: Machine): boolean =>
+				state.nodeName === node || (state.routes ?? []).some(({ to }) => to === range);
+			const example = examples.find(({ host }) => machines.some(other => other.name === host && knows(other)));
+			return example ? [{ node, range, machine, example }] : [];
+		});
 	});
 }
 
