@@ -1,4 +1,5 @@
-import { keepStateOf, type Baseline } from '../src/app/states/earlier-state.ts';
+import { keepStateOf } from '../src/app/states/earlier-state.ts';
+import type { Baseline } from '../src/app/states/state-options.ts';
 import { defaultSettings } from '../src/engine/check.ts';
 import { connectedCluster } from './connected-cluster.ts';
 import { LongestTurn } from './longest-turn.ts';

@@ -5,8 +5,7 @@ import type { ComponentSpec, Facts } from '../model/facts.ts';
 import type { SuspectChange } from '../model/states/suspect-change.ts';
 import type { KeptRun } from '../report/kept-run.ts';
 import type { CommandAccess } from './command-writer.ts';
-import type { StateOptions } from './states/earlier-state.ts';
-import type { TakenState } from './states/take-state.ts';
+import type { StateOptions, TakenState } from './states/state-options.ts';
 
 export interface DiagnoseOptions {
 	/** Time limit per member in milliseconds, without the metrics window. */

@@ -6,7 +6,7 @@ import { render } from '../app/render.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { diagnose, type SourceRun } from '../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../app/sources/source.ts';
-import type { Baseline } from '../app/states/earlier-state.ts';
+import type { Baseline } from '../app/states/state-options.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { memoize } from '../base/memoize.ts';

@@ -2,7 +2,8 @@ import type { ComponentSpec } from '../../model/facts.ts';
 import type { DiagnoseOptions, OwnFiles } from '../diagnosis.ts';
 import { keepEarlyPromise } from '../early-report.ts';
 import type { KubernetesHost, KubernetesRun } from '../kubernetes/diagnose.ts';
-import { compareWithEarlier, keepStateOf, type Baseline } from '../states/earlier-state.ts';
+import { compareWithEarlier, keepStateOf } from '../states/earlier-state.ts';
+import type { Baseline } from '../states/state-options.ts';
 import type { DiagnosisSource } from './source.ts';
 
 /** The configuration files that the user has, of any cluster. */

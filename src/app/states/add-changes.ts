@@ -7,7 +7,7 @@ import type { PutBack, SuspectChange } from '../../model/states/suspect-change.t
 import type { Run } from '../diagnosis.ts';
 import { findFirstSymptom, maxItems } from '../leads/find-leads.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
-import { findTrouble } from '../leads/trouble.ts';
+import { findTrouble, type Trouble } from '../leads/trouble.ts';
 import { joinChanges, toChangeEntry, toChangeItem, type FoundChange } from './change-words.ts';
 import { isNamedBy } from './named-changes.ts';
 import { rankChanges, type RankedChange, type Relation } from './rank-changes.ts';
@@ -89,7 +89,7 @@ function describeFailing(
 	{ leads = [], anomalies }: Report,
 	facts: Partial<Facts>,
 	sources: readonly LeadSource[],
-): Failing {
+): Failing & { readonly trouble: Trouble } {
 	const findings = failures.flatMap(failure => failure.findings);
 	const errors = [...leads.filter(({ kind }) => kind === 'error'), ...(anomalies ? [anomalies] : [])];
 	const texts = [

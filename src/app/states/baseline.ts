@@ -7,7 +7,7 @@ import type { DiagnoseOptions, Host, Run } from '../diagnosis.ts';
 import { diagnoseBackup } from '../kubernetes/diagnose-backup.ts';
 import { leadSources } from '../leads/sources/index.ts';
 import { diagnoseSaved } from '../saved/diagnose-saved.ts';
-import type { Baseline } from './earlier-state.ts';
+import type { Baseline } from './state-options.ts';
 import { takingState } from './take-state.ts';
 
 const options: DiagnoseOptions = { timeoutMs: 60_000, windowMs: 0, deep: false, settings: defaultSettings, only: [] };

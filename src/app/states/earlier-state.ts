@@ -2,30 +2,16 @@ import { t } from '../../base/localize.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { explain } from '../../engine/explain.ts';
 import { hasFault, listFailures, type Failure } from '../../engine/failures.ts';
-import type { ClusterSettings, StateGroup } from '../../model/states/kept-state.ts';
+import type { StateGroup } from '../../model/states/kept-state.ts';
 import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
 import { addingChanges } from './add-changes.ts';
 import { compareGroups } from './compare-groups.ts';
 import { areOtherClusters, sharePlace } from './identity.ts';
-import type { Difference, ReadAt } from './state-source.ts';
+import type { Baseline, StateOptions, TakenState } from './state-options.ts';
+import type { Difference } from './state-source.ts';
 import { keepState, listStates, orNone, readGroups, type StoredState } from './state-store.ts';
-import { takingState, type TakenState } from './take-state.ts';
-
-/** An earlier state from a file that the user has named. */
-export interface Baseline extends ClusterSettings {
-	readonly path: string;
-}
-
-/** Where the earlier state of a run comes from. */
-export interface StateOptions {
-	readonly baseline?: Baseline | undefined;
-	/** Without a baseline, compare with the states that are stored on this machine. */
-	readonly usesKept: boolean;
-	readonly readAt?: ReadAt;
-	/** The items of stored states by their paths. A caller that judges again and again keeps it, so that they are read once. */
-	readonly loaded?: Map<string, readonly StateGroup[]>;
-}
+import { takingState } from './take-state.ts';
 
 /** A change can be older than the last state without a symptom. So many states of each group are tried, until one shows a suspect. */
 const maxRounds = 3;

@@ -9,7 +9,11 @@ const commonWord = /^(?:.{0,3}|true|false|name|value|path|ports?|spec|line|type|
 
 /** The name of the setting, and the words that only one of its values has. */
 function listWords({ field, before = '', after = '' }: FieldChange): string[] {
-	const split = (value: string): string[] => value.replaceAll('://', ' ').match(/[\w/](?:[\w./:@-]*\w)?/g) ?? [];
+	const split = (value: string): string[] =>
+		value
+			.replaceAll('://', ' ')
+			.match(/[\w./:@-]+/g)
+			?.map(word => word.replace(/^--?/, '').replace(/[.:]$/, '')) ?? [];
 	const [old, present] = [split(before), split(after)];
 	const own = [...old, ...present].filter(word => old.includes(word) !== present.includes(word));
 	const setting = field.replace(/^--/, '').split('.').at(-1) ?? '';

@@ -1,9 +1,9 @@
 import type { FactName, Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
+import type { Layer } from '../../model/layer.ts';
 import type { FieldChange } from '../../model/shapes/lead-shape.ts';
 import type { StateGroup, StateItem } from '../../model/states/kept-state.ts';
 import type { PutBack } from '../../model/states/suspect-change.ts';
-import type { Trouble } from '../leads/trouble.ts';
 
 /** What members, hosts or an API server show of the things that people set, and what a difference in them means. */
 export interface StateSource {
@@ -49,10 +49,17 @@ export interface Described {
 	readonly isRoutine: boolean;
 }
 
+interface BrokenPart {
+	readonly component: string;
+	readonly node?: string | undefined;
+	readonly layer: Layer;
+}
+
 /** The fault for which changes are ranked. */
 export interface Failing {
 	readonly findings: readonly Finding[];
-	readonly trouble: Trouble;
+	/** What is broken, the lowest layer first, and the time of its first symptom. */
+	readonly trouble: { readonly parts: readonly BrokenPart[]; readonly since: number | undefined };
 	/** What the report says about it, with the errors that it quotes. */
 	readonly text: string;
 }

@@ -1,15 +1,11 @@
 import { explain } from '../../engine/explain.ts';
 import { listSigns } from '../../engine/failures.ts';
-import type { ClusterSettings, StateGroup } from '../../model/states/kept-state.ts';
+import type { StateGroup } from '../../model/states/kept-state.ts';
 import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
 import { identifyCluster } from './identity.ts';
+import type { TakenState } from './state-options.ts';
 import type { ReadAt } from './state-source.ts';
-
-/** A state with the sources that can say what a difference in it means. */
-export interface TakenState extends ClusterSettings {
-	readonly sources: readonly LeadSource[];
-}
 
 /** The state that a run shows. By default, all its facts are from its start. */
 export function* takingState(

@@ -23,7 +23,7 @@ export function proposeOldLines(earlier: string, present: string): LinesEdit[] {
 		line += Number(mark === '-');
 	}
 	// Comments and empty lines stay as they are now.
-	const telling = edits.filter(({ was, lines }) => ![...was, ...lines].every(text => /^\s*[#;]?\s*$/.test(text)));
+	const telling = edits.filter(({ was, lines }) => ![...was, ...lines].every(text => /^[#;]?$/.test(text.trim())));
 	const isWhole = telling.every(({ lines }) => lines.every(text => !isMasked(text) && !leftOut.test(text)));
 	return isWhole
 		? telling.map(({ above, ...edit }) => ({ kind: 'lines', ...edit, ...(above !== undefined && { above }) }))

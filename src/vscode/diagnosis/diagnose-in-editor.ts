@@ -1,7 +1,7 @@
 import type { Host } from '../../app/diagnosis.ts';
 import { diagnose, type SourceRun } from '../../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
-import type { Baseline } from '../../app/states/earlier-state.ts';
+import type { Baseline } from '../../app/states/state-options.ts';
 import type { App } from '../app.ts';
 import type { Manifests } from '../files/manifests.ts';
 import { readRunSettings } from '../settings.ts';

@@ -49,7 +49,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 		'node-pressure',
 		'node-unfit',
 		{ hasDiskPressure: true },
-		'the disk of node-3 is almost full \\(DiskPressure\\)',
+		'the disk of node-3 is short of space or inodes \\(DiskPressure\\)',
 		/Free space/,
 	),
 	ofNode(

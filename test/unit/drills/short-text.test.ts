@@ -138,14 +138,14 @@ describe('A report with a reason @ci', function () {
 			['kubeadm-4-022', 'ssh'],
 			['kubeadm-8-007', 'kubeconfig'],
 		]) {
-			assert.doesNotMatch(await print(name, access, '--details'), /Recent changes:/);
+			assert.doesNotMatch(await print(name, access, '--details'), /What changed/);
 		}
 	});
 
 	it('lists only the changes of the broken component if the closest one is among them', async () => {
 		assert.match(
 			await print('kubeadm-2-006', 'node', '--details'),
-			/Recent changes: \S+apiserver\.yaml on cp-2 changed 2 min ago\./,
+			/What changed \(.*?\) - \S+apiserver\.yaml on cp-2 changed 2 min ago[^.]*\.(?! - )/,
 		);
 	});
 
