@@ -107,7 +107,7 @@ describe('Diagnosis of a host with real systemd, journal and sshd', function () 
 		try {
 			const { report } = await diagnose(ssh('cp-1'), [], env);
 			const commands = stepsOf(report).flatMap(step => step.commands ?? []);
-			assert.ok(commands.includes('chown -R -H guest /var/lib/etcd'), JSON.stringify(report.causes));
+			assert.ok(commands.includes('chown -R guest /var/lib/etcd/member'), JSON.stringify(report.causes));
 			for (const command of commands) {
 				await onHost(command);
 			}
