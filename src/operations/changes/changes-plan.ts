@@ -51,7 +51,8 @@ function findGuessedFault({ signs, putBack }: Guess, run: Pick<Run, 'report'>): 
 
 function describeGuess({ entry, putBack: { warning } }: Guess): string[] {
 	return [
-		t('This is a guess. Quorum does not know that this change is the cause: {0}.', entry.text),
+		t('{0}.', entry.text),
+		t('This is a guess. That change is not proven to be the cause.'),
 		t('If putting it back does not cure the fault, the plan restores the present state.'),
 		...(warning === undefined ? [] : [t('Warning: {0}', warning)]),
 	];
