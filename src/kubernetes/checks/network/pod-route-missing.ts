@@ -11,13 +11,13 @@ export default check({
 	remedy:
 		'Restart the pod of the network plugin on this node, which writes the routes. Without such a plugin, add them.',
 	severity: 'warning',
-	needs: ['nodes', 'now'],
+	needs: ['nodes', 'pods', 'now'],
 	uses: ['hosts'],
-	*run({ hosts = [], nodes, now }) {
+	*run({ hosts = [], nodes, pods, now }) {
 		if (machinesOf(hosts).filter(({ state }) => state.routes).length < 2) {
 			yield { notApplicable: t('This needs the routes of two hosts.') };
 		}
-		for (const [machine, own] of Map.groupBy(findMissingRoutes({ hosts, nodes, now }), each => each.machine)) {
+		for (const [machine, own] of Map.groupBy(findMissingRoutes({ hosts, nodes, pods, now }), each => each.machine)) {
 			const [ranges, names] = [namesOf(own.map(({ range }) => range)), namesOf(own.map(({ node }) => node))];
 			yield {
 				message: t('{0} has no route to {1}, the pods of {2}.', machine.name, ranges, names),

@@ -61,6 +61,13 @@ describe('The routes to the pods of other nodes', () => {
 		assert.deepEqual(judge(), missing);
 	});
 
+	it("are not missed if the network plugin does not use the nodes' ranges, in a modelled variant", () => {
+		const { causes } = judgeRecorded('servers/pod-routes-lost', ({ pods }) => {
+			pods.objects.find(({ spec, status }) => !spec.hostNetwork && status.podIP).status.podIP = '10.244.9.2';
+		});
+		assert.ok(causes.every(({ cause }) => cause !== 'kubernetes/pod-routes-lost'));
+	});
+
 	it('are not missed if no node has them, or if a wider route leads there, in modelled variants', () => {
 		assert.deepEqual(
 			judge(([ofControlPlane]) => ofControlPlane.splice(0)),
