@@ -73,6 +73,7 @@ async function printScores(done: readonly string[]): Promise<void> {
 	const compared: Compared[] = [];
 	const cures: Cure[] = [];
 	const left: Change[] = [];
+	const worse: Change[] = [];
 	for (const name of done) {
 		const drill = readDrill(folder, name);
 		const byAccess: Record<string, Scores[string]> = {};
@@ -85,6 +86,7 @@ async function printScores(done: readonly string[]): Promise<void> {
 		const changed = own.filter(each => each.hasChangeOfFault).map(({ access }) => access);
 		if (drill.cure) cures.push(drill.cure);
 		if (drill.cure?.outcome !== 'cured') left.push(...drill.faults);
+		if (drill.cure?.outcome === 'worse') worse.push(...drill.faults);
 		if (!exam)
 			console.log(
 				`${name}  ${[...Object.values(byAccess), ...(drill.cure ? [drill.cure.outcome] : [])]
@@ -109,10 +111,15 @@ async function printScores(done: readonly string[]): Promise<void> {
 		process.exitCode = 1;
 	}
 	if (cures.length > 0) {
-		const kinds = [...Map.groupBy(left, ({ kind }) => kind)].map(([kind, some]) => `${kind} ${some.length}`);
-		console.log(`\nFaults in the drills that are not cured: ${kinds.sort().join(', ') || 'none'}`);
+		console.log(`\nFaults in the drills that are not cured: ${countKinds(left)}`);
+		console.log(`Faults in those that are worse: ${countKinds(worse)}`);
 		console.log(summarizeCures(cures).join('\n'));
 	}
+}
+
+function countKinds(faults: readonly Change[]): string {
+	const kinds = [...Map.groupBy(faults, ({ kind }) => kind)].map(([kind, some]) => `${kind} ${some.length}`);
+	return kinds.sort().join(', ') || 'none';
 }
 
 async function compareWithEarlier(drill: Drill): Promise<Compared[]> {

@@ -50,7 +50,9 @@ export async function whileStopped(service: Service, host: Host, script: string,
 
 /** The same for a script that changes files or folders, which the undo puts back. */
 export function changePath(service: Service, host: Host, paths: string | string[], script: string): Promise<Applied> {
-	const backups = [paths].flat().map(path => [path, service.makeBackupPath()]);
+	// A fix issues a certificate with a new key, so an undo of only one of them would break the pair.
+	const pairs = [paths].flat().flatMap(path => [path.replace(/\.crt$/, '.key'), path.replace(/\.key$/, '.crt')]);
+	const backups = [...new Set(pairs)].map(path => [path, service.makeBackupPath()]);
 	const exists = (path: string) => `[ -e ${path} -o -L ${path} ]`;
 	const save = backups.map(([path, backup]) => `if ${exists(path)}; then cp -a ${path} ${backup}; fi`);
 	const restore = backups.map(
