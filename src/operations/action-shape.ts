@@ -6,6 +6,7 @@ import { nodeActionShape, voteConditionShape, type VoteCondition } from './chang
 import { objectActionShape, objectConditionShape, type ObjectCondition } from './changes/object-step.ts';
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
+import { configActionShape } from './rollout/config-step.ts';
 
 export type EtcdAction = Infer<typeof etcdAction>;
 const etcdAction = v.object({
@@ -54,6 +55,7 @@ export const actionShape = v.variant('kind', [
 	fileAction,
 	kubernetesActionShape,
 	objectActionShape,
+	configActionShape,
 	nodeActionShape,
 	diagnoseActionShape,
 	v.object({

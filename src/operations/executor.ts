@@ -1,5 +1,6 @@
 import type { DiagnoseAction } from './changes/diagnosis-shape.ts';
 import type { Action, AllOf, Condition, LogCondition } from './plan.ts';
+import type { ConfigAction } from './rollout/config-step.ts';
 
 export interface Seen {
 	readonly holds: boolean;
@@ -34,4 +35,5 @@ export type Executors = {
 } & {
 	readonly log?: Pick<Executor<never, LogCondition>, 'ask'>;
 	readonly diagnose?: Pick<Executor<DiagnoseAction, never>, 'act'>;
+	readonly config?: Pick<Executor<ConfigAction, never>, 'act'>;
 };

@@ -37,7 +37,18 @@ export function hasActed({ entries }: Pick<Journal, 'entries'>, { id }: Step): b
 }
 
 export function canResume(journal: Journal): boolean {
-	return !isFinished(journal) && !isPlanOfChanges(journal.plan);
+	return !isFinished(journal) && (!isPlanOfChanges(journal.plan) || isInterruptedRollout(journal));
+}
+
+/** A fix is never resumed, because its fault may be gone. Nor is a rollout that has failed, because it has put its node back. */
+export function isInterruptedRollout({ plan, entries }: Journal): boolean {
+	const hasStopped = entries.some(
+		entry =>
+			entry.kind === 'end' ||
+			entry.kind === 'undone' ||
+			(entry.kind === 'after' && (entry.outcome === 'failed' || entry.outcome === 'cancelled')),
+	);
+	return plan.rollout !== undefined && !hasStopped;
 }
 
 export function isFinished({ plan, entries }: Journal): boolean {

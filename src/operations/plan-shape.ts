@@ -129,6 +129,8 @@ export const planShape = v.object({
 	diffs: v.exactOptional(v.array(fileDiff)),
 	/** Only in a plan of changes, and in its undo. */
 	diagnosis: v.exactOptional(planDiagnosisShape),
+	/** Only in a rollout: the hash of its file, salted with the ID. */
+	rollout: v.exactOptional(text),
 	/** The ID of the plan whose changes this one takes back. */
 	undoes: v.exactOptional(text),
 	steps: v.array(step),

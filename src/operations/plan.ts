@@ -16,7 +16,7 @@ export function isForApiServer({ steps }: Plan): boolean {
 	return steps.every(({ action }) => action.kind === 'kubernetes');
 }
 
-/** Whether the plan tries changes, or undoes them. It is never resumed: the hosts have put back what was not confirmed. */
+/** Whether the plan tries changes, or undoes them. */
 export function isPlanOfChanges({ diagnosis }: Plan): boolean {
 	return diagnosis !== undefined;
 }

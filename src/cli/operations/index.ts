@@ -1,6 +1,7 @@
 import type { MakeCommand } from '../program.ts';
 import { authCommand, leaseCommand } from './access-commands.ts';
 import { alarmCommand } from './alarm-command.ts';
+import { applyCommand } from './apply-command.ts';
 import { certsCommand } from './certs-command.ts';
 import { fixCommand } from './fix-command.ts';
 import { grantCommand } from './grant-command.ts';
@@ -15,6 +16,7 @@ import { snapshotCommand } from './snapshot-command.ts';
 /** Commands that can change a cluster, and related lists. */
 export const operationCommands: readonly MakeCommand[] = [
 	fixCommand,
+	applyCommand,
 	snapshotCommand,
 	defragCommand,
 	compactCommand,

@@ -7,6 +7,7 @@ import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
 import type { Difference } from '../../operations/gate/comparison.ts';
+import { isInterruptedRollout } from '../../operations/journal.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, isPlanOfChanges, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
@@ -99,9 +100,12 @@ export async function undoChanges(flags: ResumeFlags, id: string): Promise<numbe
 	const { journalOf } = await import('../../operations/run/plans.ts');
 	const { planUndo } = await import('../../operations/changes/undo-plan.ts');
 	const plan = planUndo(await journalOf(id), Date.now());
+	return runPlan(plan, await runnerOfChanges(plan, flags), flags);
+}
+
+async function runnerOfChanges({ cluster }: Plan, flags: ResumeFlags): Promise<PlanRunner> {
 	const hostSecrets = flags.hosts === undefined ? {} : await hostSecretsOf(flags.hosts);
-	const entered = { connection: { name: plan.cluster.name, endpoints: [] }, secrets: {} };
-	return runPlan(plan, { ...runnerOf(entered, flags), hostSecrets }, flags);
+	return { ...runnerOf({ connection: { name: cluster.name, endpoints: [] }, secrets: {} }, flags), hostSecrets };
 }
 
 export function undoCommand(id: string, { hosts }: Pick<ResumeFlags, 'hosts'>): string {
@@ -116,7 +120,12 @@ async function hostSecretsOf(hostsFile: string) {
 export async function resume(flags: OperationFlags & { readonly hosts?: string }, id: string): Promise<number> {
 	const { journalOf } = await import('../../operations/run/plans.ts');
 	const { resumePlan } = await import('../../operations/run/execute-plan.ts');
-	const { plan } = await journalOf(id);
+	const journal = await journalOf(id);
+	const { plan } = journal;
+	if (isInterruptedRollout(journal)) {
+		const runner = await runnerOfChanges(plan, flags);
+		return withTerminalHost(flags, plan, host => resumePlan(id, runner, host));
+	}
 	if (isPlanOfChanges(plan)) {
 		const undo = t('To undo what it has changed, run: {0}', undoCommand(plan.undoes ?? id, flags));
 		throw new ExpectedError(
@@ -206,6 +215,9 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 			return 0;
 		case 'put-back':
 			notify(t('Stopped at step "{0}": {1}', end.stopped.title, end.reported), ...describeTrialStop(end));
+			if (plan.rollout !== undefined && (end.hasKept || end.failures.length > 0)) {
+				notify(t('To put the other nodes back too, run: {0}', undoCommand(plan.id, flags)));
+			}
 			return 1;
 		case 'refused':
 			notify(t('No changes were made.'));
@@ -228,6 +240,9 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 }
 
 async function offerUndo(plan: Plan, flags: ResumeFlags): Promise<void> {
+	if (plan.rollout !== undefined) {
+		notify(t('To undo, run: {0}', undoCommand(plan.id, flags)));
+	}
 	const { findKeyCall } = await import('../../operations/keys/undo-plan.ts');
 	if (findKeyCall(plan)) {
 		notify(t('To undo, run: {0}', commandAfterPlan(['keys', 'undo', plan.id], plan, flags)));

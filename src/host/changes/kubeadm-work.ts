@@ -48,6 +48,8 @@ function writeConfiguration(name: string, settings: KubeadmSettings): string[] {
 		kind: 'ClusterConfiguration',
 		kubernetesVersion: version,
 		controlPlaneEndpoint: endpoint,
+		encryptionAlgorithm: settings.algorithm,
+		certificateValidityPeriod: settings.validity,
 		...ofCertificate[name],
 	};
 	return [JSON.stringify(node), '---', JSON.stringify(cluster)];

@@ -65,6 +65,9 @@ const kubeadmSettings = v.object({
 	dnsDomain: v.exactOptional(text),
 	/** The SANs of a certificate, besides those that kubeadm always adds. */
 	names: texts,
+	/** `encryptionAlgorithm` and `certificateValidityPeriod`, which only v1beta4 has. */
+	algorithm: v.exactOptional(text),
+	validity: v.exactOptional(text),
 });
 
 export type CredentialChange = Infer<typeof credentialChange>;

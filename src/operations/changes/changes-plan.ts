@@ -68,16 +68,31 @@ export interface ChangesToPlan {
 
 export function planOfChanges(
 	{ changes, cause, guess, prepared, createdAt }: ChangesToPlan,
+	context: ChangeContext,
+): Plan {
+	const known = withoutTexts(changes);
+	const fault = cause ? faultOf(cause, known) : guess && findGuessedFault(guess, context.run);
+	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
+	const title = guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes);
+	return planOfTrials({ title, reasons, fault, prepared, createdAt }, context);
+}
+
+export interface TrialsToPlan extends Pick<ChangesToPlan, 'prepared' | 'createdAt'> {
+	readonly title: string;
+	/** The first notes. */
+	readonly reasons: readonly string[];
+	readonly fault?: Fault | undefined;
+}
+
+export function planOfTrials(
+	{ title, reasons, fault, prepared, createdAt }: TrialsToPlan,
 	{ planId, target, run }: ChangeContext,
 ): Plan {
 	const hosts = new Map(prepared.flatMap(each => each.hosts).map(host => [host.name, host]));
 	const diffs = prepared.flatMap(each => each.diffs);
-	const known = withoutTexts(changes);
-	const fault = cause ? faultOf(cause, known) : guess && findGuessedFault(guess, run);
-	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
 	return {
 		id: planId,
-		title: guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes),
+		title,
 		cluster: clusterOfRun(run, target),
 		...(hosts.size > 0 && { hosts: [...hosts.values()] }),
 		createdAt,

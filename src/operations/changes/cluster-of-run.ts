@@ -29,7 +29,7 @@ export function clusterOfRun(
 }
 
 /** The start of the fingerprint of kubeadm's CA, by which a renewal of certificates names the cluster. */
-function listAuthorities(machines: readonly Machine[]): string[] {
+export function listAuthorities(machines: readonly Machine[]): string[] {
 	return machines
 		.flatMap(({ state }) => state.certificates)
 		.filter(({ path }) => path === '/etc/kubernetes/pki/ca.crt')

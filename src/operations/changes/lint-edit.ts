@@ -1,9 +1,9 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { lintParsed } from '../../config/lint/lint.ts';
+import { lint } from '../../config/lint/lint.ts';
 import { findRefusal } from '../../config/lint/refusals.ts';
-import { parseFile } from '../../config/parse/index.ts';
+import type { SourceFile } from '../../config/parse/index.ts';
 import { defaultSettings } from '../../engine/check.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { filesOf, type Machine } from '../../host/analysis/machine.ts';
@@ -20,28 +20,39 @@ const syntaxChecks: readonly string[] = ['config/yaml-invalid', 'config/containe
  * a broken file can bring its next error to light, so there only a new syntax error is refused.
  */
 export function lintEdit({ path, before, after }: FileEdit, machine: Machine, run: Run): string[] {
-	const targets = findVersionsOn(machine, run);
-	const known = listErrors(path, before, targets).map(identify);
-	const added = listErrors(path, after, targets).filter(error => !known.includes(identify(error)));
+	const added = listNewErrors([{ path, text: before }], [{ path, text: after }], findVersionsOn(machine, run));
 	const readers = machine.state.components.filter(each =>
 		filesOf(each, machine.state).some(file => file.path === path),
 	);
 	const works = readers.some(({ component }) => isWorking(machine, component));
-	const describe = ({ location, message }: Finding): string => `${path}:${location?.line ?? 1}: ${message}`;
 	const fatal = added.filter(error => syntaxChecks.includes(error.check) || (works && findRefusal(error)));
 	if (fatal.length > 0) {
 		const lead = t('The program would not start with the new text. No changes were made.');
-		throw new ExpectedError([lead, ...fatal.slice(0, 3).map(describe)].join('\n'));
+		throw new ExpectedError([lead, ...fatal.slice(0, 3).map(describeError)].join('\n'));
 	}
-	return added.map(error => t('Lint reports an error in the new text: {0}', describe(error)));
+	return added.map(error => t('Lint reports an error in the new text: {0}', describeError(error)));
+}
+
+/** The errors of lint that the files did not have before. */
+export function listNewErrors(
+	before: readonly SourceFile[],
+	after: readonly SourceFile[],
+	targets: Targets,
+): Finding[] {
+	const known = listErrors(before, targets).map(identify);
+	return listErrors(after, targets).filter(error => !known.includes(identify(error)));
+}
+
+export function describeError({ location, message }: Finding): string {
+	return location ? `${location.file}:${location.line}: ${message}` : message;
 }
 
 function identify({ check, message }: Finding): string {
 	return `${check} ${message}`;
 }
 
-function listErrors(path: string, text: string, targets: Targets): Finding[] {
-	const { report } = lintParsed([parseFile({ path, text })], { settings: defaultSettings, targets, now: 0 });
+function listErrors(files: readonly SourceFile[], targets: Targets): Finding[] {
+	const { report } = lint(files, { settings: defaultSettings, targets, now: 0 });
 	return findingsOf(report).filter(({ severity }) => severity === 'error');
 }
 

@@ -5,8 +5,8 @@ import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts
 import { objectChangeShape } from '../../model/changes/object-change.ts';
 
 /** How a step reaches the API server. It is stored, so that Undo works without the connection that made the plan. */
-export type ApiRoute = Infer<typeof route>;
-const route = v.object({
+export type ApiRoute = Infer<typeof apiRouteShape>;
+export const apiRouteShape = v.object({
 	/** The UID of kube-system. */
 	clusterId: text,
 	/** The kubeconfig: on `node`, or else on this machine. */
@@ -16,7 +16,7 @@ const route = v.object({
 	node: v.exactOptional(v.object({ host: text, server: text })),
 });
 
-const step = { kind: v.literal('object'), route, change: objectChangeShape };
+const step = { kind: v.literal('object'), route: apiRouteShape, change: objectChangeShape };
 
 /** Makes a change, or takes it back. */
 export type ObjectAction = Infer<typeof objectActionShape>;

@@ -12,10 +12,12 @@ export interface TextChange {
 	/** The name of the host in the report. */
 	readonly host: string;
 	readonly path: string;
-	/** The real file that the user has edited, with its secrets. It is never stored. */
-	readonly original: string;
-	/** Its secrets are placeholders. */
+	/** The real file that the user has edited, with its secrets. It is never stored. Undefined for a new file. */
+	readonly original: string | undefined;
+	/** Its secrets can be placeholders. */
 	readonly text: string;
+	/** For a file that only a flag names: the component that reads it. */
+	readonly component?: string;
 }
 
 export interface ChangeRequest {

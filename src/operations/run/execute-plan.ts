@@ -8,7 +8,7 @@ import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
 import { reachOf } from '../changes/route.ts';
-import type { Journal, PlanOutcome } from '../journal.ts';
+import { isInterruptedRollout, type Journal, type PlanOutcome } from '../journal.ts';
 import { assertRunnable, withRouteOfPlan } from '../in-pods.ts';
 import { lockNames } from '../lock-names.ts';
 import { changesCluster, clusterLabel, isPlanOfChanges, type Plan } from '../plan.ts';
@@ -51,9 +51,7 @@ export async function executePlan(plan: Plan, runner: PlanRunner, host: PlanHost
 export async function resumePlan(id: string, runner: PlanRunner, host: PlanHost): Promise<PlanEnd> {
 	const folder = runner.folder ?? stateFolder();
 	const { plan, ...before } = await readJournal(folder, id);
-	if (isPlanOfChanges(plan)) {
-		throw new ExpectedError(t('Plan {0} cannot be resumed. Diagnose again, and create a new plan.', id));
-	}
+	refuseEnded({ plan, ...before });
 	await demandSameCluster(plan, runner, host.signal);
 	if (!(await isApproved(plan, runner, host, runbook(plan, { plan, ...before })))) {
 		return { outcome: 'refused' };
@@ -61,8 +59,15 @@ export async function resumePlan(id: string, runner: PlanRunner, host: PlanHost)
 	return withLock(plan, runner, async () => {
 		// Read again, because the previous holder of the lock may have continued the plan.
 		const standing = await readJournal(folder, id);
+		refuseEnded(standing);
 		return executeIn(await continueJournal(folder, id), standing, runner, host);
 	});
+}
+
+function refuseEnded(journal: Journal): void {
+	if (isPlanOfChanges(journal.plan) && !isInterruptedRollout(journal)) {
+		throw new ExpectedError(t('Plan {0} cannot be resumed. Diagnose again, and create a new plan.', journal.plan.id));
+	}
 }
 
 const identityMs = 10_000;

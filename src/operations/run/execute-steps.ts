@@ -42,7 +42,7 @@ export async function executeSteps({ before, write, ...run }: Run): Promise<Step
 	};
 	const recorded = { ...run, before, write: record };
 	if (isPlanOfChanges(journal.plan) && journal.plan.undoes === undefined) {
-		return (await runTrials(recorded, journal)) ?? { outcome: 'completed' };
+		return (await runTrials({ ...recorded, before: withoutOldBaseline(before) }, journal)) ?? { outcome: 'completed' };
 	}
 	const stop = await runUntilStop(recorded, journal, journal.plan.steps);
 	if (stop) {
@@ -53,6 +53,15 @@ export async function executeSteps({ before, write, ...run }: Run): Promise<Step
 	return freed.length === 0
 		? { outcome: 'completed' }
 		: { outcome: 'completed', freedBytes: freed.reduce((sum, bytes) => sum + bytes) };
+}
+
+/** Between two trials, a resumed plan notes again what works. Within one, that could hide the harm of its change. */
+function withoutOldBaseline(journal: Journal): Journal {
+	const { plan, entries } = journal;
+	const next = plan.steps.find(step => standingOf(journal, step) !== 'done');
+	const isInTrial = plan.steps.some(step => step.trial === next?.trial && standingOf(journal, step) !== 'open');
+	const first = plan.steps[0]?.id;
+	return isInTrial ? journal : { plan, entries: entries.filter(entry => !('step' in entry) || entry.step !== first) };
 }
 
 /** However a trial stops, even by a bug, its steps are put back. Once it has passed, all its hosts get their confirmation. */

@@ -14,6 +14,7 @@ import { objectExecutor } from './kubernetes/object-executor.ts';
 import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
+import { configExecutor } from './rollout/config-executor.ts';
 import { snapshotHostExecutor } from './ssh/snapshot-executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
@@ -45,6 +46,7 @@ export async function openExecutors(
 		ssh: sshExecutor(hosts, hostSecrets, sharing),
 		node: nodeExecutor(hosts, hostSecrets, sharing),
 		object: objectExecutor(hosts, hostSecrets),
+		config: configExecutor(hosts, hostSecrets, folder),
 		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),
 	};
 }

@@ -21,6 +21,9 @@ export async function resumePlan(app: App): Promise<PlanEnd | undefined> {
 		plan,
 	}));
 	const chosen = await window.showQuickPick(items, { placeHolder: t('Select a plan'), ignoreFocusOut: true });
+	if (chosen?.plan.rollout !== undefined) {
+		return (await import('../rollout/resume-rollout.ts')).resumeRollout(app, chosen.plan);
+	}
 	if (chosen && isForApiServer(chosen.plan)) {
 		const { chooseContext } = await import('../kubernetes/choose-context.ts');
 		const { runAtApiServer } = await import('./run-plan.ts');

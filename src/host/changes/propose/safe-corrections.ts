@@ -66,7 +66,7 @@ function canRemove({ key, own }: Correction, subject: Subject): boolean {
 	return !isOfPod && !isList && !isNeeded && !protects && keepsQuota(key, undefined, subject);
 }
 
-function lowersSafety(key: string, before: string | undefined, after: string): boolean {
+export function lowersSafety(key: string, before: string | undefined, after: string): boolean {
 	const count = (text: string | undefined, pattern: RegExp): number => text?.match(pattern)?.length ?? 0;
 	const listensOnAll = (text = ''): boolean =>
 		text.split(',').some(item => item === '0.0.0.0' || item === '::' || isUnspecified(item));

@@ -44,9 +44,11 @@ save() {
 draft() {
 	[ -n "$4" ] || return 0
 	new=$(beside "$2" new)
-	IFS= read -r encoded && cp -a "$2" "$new" && printf %s "$encoded" | base64 -d >"$new" && flush "$new" || return
+	if [ "$3" = missing ]; then (umask 022 && mkdir -p "\${2%/*}"); else cp -a "$2" "$new"; fi || return
+	IFS= read -r encoded && printf %s "$encoded" | base64 -d >"$new" && flush "$new" && [ "$(digest "$new")" = "$4" ] || return
+	[ "$3" != missing ] || return 0
 	! selinuxenabled 2>/dev/null || chcon --reference="$2" "$new" || return
-	[ "$(digest "$new")" = "$4" ] && [ "$(stat -c %u:%g:%a "$new")" = "$(stat -c %u:%g:%a "$2")" ]
+	[ "$(stat -c %u:%g:%a "$new")" = "$(stat -c %u:%g:%a "$2")" ]
 }
 replace() { [ -z "$4" ] || mv -f "$(beside "$2" new)" "$2"; }
 note() { [ -n "$4" ] || digest "$2" >"$dir/ours.$1"; }

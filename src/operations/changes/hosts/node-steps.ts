@@ -22,6 +22,12 @@ export function trialOf(hosts: readonly HostWork[]): Trial {
 	return { steps: [...hosts.map(changeStep), ...awaited.map(awaitStep)], keep: hosts.map(keepStep) };
 }
 
+/** Each work waits for the one before, and all stay or go together. */
+export function trialInStages(stages: readonly HostWork[]): Trial {
+	const trials = stages.map(stage => trialOf([stage]));
+	return { steps: trials.flatMap(({ steps }) => steps), keep: trials.flatMap(({ keep }) => keep) };
+}
+
 function changeStep(hostWork: HostWork): Step {
 	const { host, work, texts } = hostWork;
 	const { name, files, commands, services, votes } = work;
@@ -55,6 +61,11 @@ function titleOf({ work: { name, services, files, access, commands }, texts }: H
 		return restarted === ''
 			? t('Change {0} on {1}', paths, name)
 			: t('Change {0} on {1}, and restart {2}', paths, name, restarted);
+	}
+	if (commands.some(command => command.join(' ').startsWith('kubeadm init phase certs '))) {
+		return restarted === ''
+			? t('Issue a new certificate on {0}', name)
+			: t('Issue a new certificate on {0}, and restart {1}', name, restarted);
 	}
 	if (restarted === '') {
 		return t('Make the change on {0}', name);

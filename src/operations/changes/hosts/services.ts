@@ -17,6 +17,8 @@ export interface RealEdit {
 	readonly target: string;
 	readonly before: string;
 	readonly after: string;
+	/** The file does not exist yet, and `before` is empty. */
+	readonly isNew?: boolean;
 	/** Set if Quorum has proposed the edit for this component. */
 	readonly component?: string | undefined;
 }

@@ -40,11 +40,20 @@ export async function readNodeFile(
 
 /** Throws `ExpectedError` unless the text can be written back byte for byte. */
 export async function readRealFile(shell: HostShell, host: string, path: string): Promise<RealFile> {
+	const file = await findRealFile(shell, host, path);
+	if (!file) {
+		throw new ExpectedError(t('{0} on {1} does not exist, or is not a regular file.', path, host));
+	}
+	return file;
+}
+
+/** `readRealFile`, but undefined if there is no such file. */
+export async function findRealFile(shell: HostShell, host: string, path: string): Promise<RealFile | undefined> {
 	const ran = path.startsWith('/')
 		? await shell.run(sh(readScript, path, String(maxFileBytes + 1)).argv, { timeoutMs: lookMs })
 		: undefined;
 	if (!ran || ran.code === noFile) {
-		throw new ExpectedError(t('{0} on {1} does not exist, or is not a regular file.', path, host));
+		return undefined;
 	}
 	const [target = '', ...lines] = outputOf(host, ran).split('\n');
 	const bytes = Buffer.from(lines.join(''), 'base64');

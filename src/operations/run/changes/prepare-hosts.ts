@@ -1,8 +1,9 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
+import type { SshHost } from '../../../net/ssh/ssh-host.ts';
 import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import { listWaysBack } from '../../changes/hosts/node-notes.ts';
-import { trialOf } from '../../changes/hosts/node-steps.ts';
+import { trialInStages, trialOf } from '../../changes/hosts/node-steps.ts';
 import type { ChangeContext, PreparedChanges } from '../../changes/request.ts';
 import { planHostWork, type HostChange, type HostPlanning, type PlannedHost } from './hosts/plan-host-work.ts';
 import { surveyVotes } from './hosts/survey-votes.ts';
@@ -17,6 +18,72 @@ export async function prepareHostChanges(
 	context: ChangeContext,
 	{ timerSeconds }: { readonly timerSeconds?: number } = {},
 ): Promise<PreparedChanges> {
+	const hosts = openHosts(context, timerSeconds);
+	const byHost = [...Map.groupBy(changes, ({ host }) => host)];
+	const planned = await Promise.all(
+		byHost.map(async ([name, own]) => planHostWork(await hosts.logIn(name), own, hosts.planning)),
+	);
+	const groups = groupIntoTrials(planned);
+	assertVotes(groups);
+	return {
+		trials: groups.map(trialOf),
+		hosts: await hosts.list(),
+		...describePlanned(planned, context),
+	};
+}
+
+/** Changes of one host that are made one after the other. */
+export interface StagedHost {
+	readonly host: string;
+	readonly stages: readonly (readonly HostChange[])[];
+}
+
+/** `prepareHostChanges` with one trial for each host, whatever its state. The leader of etcd has the last. */
+export async function prepareStages(staged: readonly StagedHost[], context: ChangeContext): Promise<PreparedChanges> {
+	const hosts = openHosts(context, undefined);
+	const planStages = async ({ host, stages }: StagedHost): Promise<PlannedHost[]> => {
+		const planned: PlannedHost[] = [];
+		for (const [index, changes] of stages.entries()) {
+			// Each stage has its own folder on the host.
+			const planning = { ...hosts.planning, planId: `${context.planId}.${index + 1}` };
+			planned.push(await planHostWork(await hosts.logIn(host), changes, planning));
+		}
+		return planned;
+	};
+	const leads = (planned: readonly PlannedHost[]): number => Number(planned.some(({ isLeader }) => isLeader));
+	const groups = (await Promise.all(staged.map(planStages))).toSorted((a, b) => leads(a) - leads(b));
+	assertVotes(groups);
+	return {
+		trials: groups.map(trialInStages),
+		hosts: await hosts.list(),
+		...describePlanned(groups.flat(), { planId: `${context.planId}.*` }),
+	};
+}
+
+function describePlanned(
+	planned: readonly PlannedHost[],
+	{ planId }: Pick<ChangeContext, 'planId'>,
+): Pick<PreparedChanges, 'diffs' | 'notes'> {
+	// The summary of a plan shows only its first notes.
+	const notes = [
+		...planned.flatMap(({ warnings }) => warnings),
+		...planned.flatMap(({ interruptions }) => interruptions),
+		...planned.flatMap(({ work }) => listWaysBack({ ...work, planId })),
+	];
+	return {
+		diffs: planned.flatMap(({ diffs }) => diffs),
+		notes: [...new Set(notes)],
+	};
+}
+
+interface OpenHosts {
+	readonly planning: HostPlanning;
+	logIn(name: string): Promise<NodeLogin>;
+	/** Those to which a login has worked. */
+	list(): Promise<SshHost[]>;
+}
+
+function openHosts(context: ChangeContext, timerSeconds: number | undefined): OpenHosts {
 	const { target, run, signal } = context;
 	const logins = new Map<string, Promise<NodeLogin>>();
 	const logIn = (name: string): Promise<NodeLogin> => {
@@ -33,18 +100,7 @@ export async function prepareHostChanges(
 		surveyVotes: async login =>
 			surveyVotes(login, await reached(withMember.map(({ name }) => logIn(name))), run, signal),
 	};
-	const byHost = [...Map.groupBy(changes, ({ host }) => host)];
-	const planned = await Promise.all(byHost.map(async ([name, own]) => planHostWork(await logIn(name), own, planning)));
-	const groups = groupIntoTrials(planned);
-	assertVotes(groups);
-	return {
-		trials: groups.map(trialOf),
-		hosts: (await reached([...logins.values()])).map(({ ssh }) => ssh),
-		diffs: planned.flatMap(({ diffs }) => diffs),
-		notes: [
-			...new Set([...planned.flatMap(({ notes }) => notes), ...planned.flatMap(({ work }) => listWaysBack(work))]),
-		],
-	};
+	return { planning, logIn, list: async () => (await reached([...logins.values()])).map(({ ssh }) => ssh) };
 }
 
 /** The member of a host that cannot be reached is asked over its client port. */

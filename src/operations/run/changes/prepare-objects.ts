@@ -7,7 +7,7 @@ import { findByName } from '../../../kubernetes/analysis/lookup.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import type { OpenCluster } from '../../../kubernetes/client/open-cluster.ts';
 import type { ObjectChange } from '../../../model/changes/object-change.ts';
-import { destinationOf } from '../../../net/ssh/ssh-host.ts';
+import { destinationOf, type SshHost } from '../../../net/ssh/ssh-host.ts';
 import { planObjectChanges, type TriedChange } from '../../changes/object-plan.ts';
 import type { ApiRoute } from '../../changes/object-step.ts';
 import type { ChangeContext, PreparedChanges } from '../../changes/request.ts';
@@ -16,24 +16,34 @@ import { LiveObjects } from '../kubernetes/live-objects.ts';
 import { tryChange } from '../kubernetes/object-write.ts';
 
 /** Reads the objects again, tries the changes in a dry run, and makes their steps. Changes nothing. */
-export async function prepareObjectChanges(
+export function prepareObjectChanges(
 	changes: readonly ObjectChange[],
 	context: ChangeContext,
 ): Promise<PreparedChanges> {
+	return withLiveObjects(context, async (live, route, hosts) => {
+		const tried: TriedChange[] = [];
+		for (const change of changes) {
+			tried.push({ change, ...(await tryChange(change, live)) });
+		}
+		return { ...planObjectChanges(tried, route), hosts };
+	});
+}
+
+/** Opens the API server of the diagnosed cluster for `work`, which also gets the way there for a plan. */
+export async function withLiveObjects<T>(
+	context: ChangeContext,
+	work: (live: LiveObjects, route: ApiRoute, hosts: readonly SshHost[]) => Promise<T>,
+): Promise<T> {
 	const { signal } = context;
 	const { way, logins } = chooseWay(context);
 	const cluster = await openRoute(way, logins, signal);
 	try {
 		const clusterId = await readKubernetesClusterId(cluster, signal);
 		refuseOtherCluster(cluster, clusterId, context);
-		const live = new LiveObjects(cluster.client, signal);
-		const tried: TriedChange[] = [];
-		for (const change of changes) {
-			tried.push({ change, ...(await tryChange(change, live)) });
-		}
 		// The current context can be another one by the time of Undo.
 		const route = { ...way, clusterId, ...(!way.node && { context: cluster.context.name }) };
-		return { ...planObjectChanges(tried, route), hosts: logins.map(({ ssh }) => ssh) };
+		const hosts = logins.map(({ ssh }) => ssh);
+		return await work(new LiveObjects(cluster.client, signal), route, hosts);
 	} finally {
 		cluster.close();
 	}

@@ -22,6 +22,7 @@ import {
 } from '../../changes/hosts/node-action.ts';
 import { minutesOf } from '../../changes/hosts/node-notes.ts';
 import { interruptsOnWayBack } from '../../changes/hosts/node-steps.ts';
+import { errorOf } from '../../changes/hosts/script-error.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { HostScript } from '../../recovery/host-script.ts';
 import { awaitStart } from '../changes/hosts/await-start.ts';
@@ -187,12 +188,4 @@ async function runWork({ shell, work }: Job, { argv, stdin }: HostScript): Promi
 		throw new ExpectedError(t('{0} is not the host for which the plan was made.', work.name));
 	}
 	return { ...ran, stderr: withoutSecretsIn(ran.stderr) };
-}
-
-/** kubeadm ends with a hint at its stack trace. */
-function errorOf({ stderr }: Ran): string {
-	const lines = stderr.trim().split('\n');
-	return (
-		lines.findLast(line => /error|cannot|no space/i.test(line) && !line.includes('stack trace')) ?? lines.at(-1) ?? ''
-	);
 }

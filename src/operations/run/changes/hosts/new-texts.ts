@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { ExpectedError } from '../../../../base/errors.ts';
 import { t } from '../../../../base/localize.ts';
-import { hasNewSecret, hideSecrets, restoreSecrets } from '../../../../host/mask/placeholders.ts';
+import { hasNewSecret, hideSecrets, restoreSecrets, type NodeFile } from '../../../../host/mask/placeholders.ts';
 import type { HostShell } from '../../../../host/node/shell.ts';
 import type { NewText, NodeWork } from '../../../changes/hosts/node-action.ts';
 import type { RealEdit } from '../../../changes/hosts/services.ts';
@@ -28,14 +28,25 @@ export function toNewText(host: string, salt: string, { path, target, before, af
 export async function completeText(shell: HostShell, work: NodeWork, { path, target, text }: NewText): Promise<string> {
 	const { name: host, salt, files } = work;
 	const { before, after = '' } = files.find(file => file.path === target) ?? {};
-	const present = await readRealFile(shell, host, path);
-	if (present.target !== target || digestOf(salt, present.text) !== before) {
+	// For a new file, the script on the host checks that it is still missing.
+	const present = before === 'missing' ? undefined : await readRealFile(shell, host, path);
+	if (present && (present.target !== target || digestOf(salt, present.text) !== before)) {
 		throw changedMeanwhile(path, host);
 	}
-	const real = unstored.get(after) ?? (hasNewSecret(text) ? '' : restoreSecrets({ host, path }, text, present.text));
+	return toRealText({ host, path }, text, present?.text ?? '', { salt, after });
+}
+
+/** Fills the placeholders of `text` from the text that it replaces. `after` is the hash that the result must have. */
+export function toRealText(
+	file: NodeFile,
+	text: string,
+	present: string,
+	{ salt, after }: { readonly salt: string; readonly after: string },
+): string {
+	const real = unstored.get(after) ?? (hasNewSecret(text) ? '' : restoreSecrets(file, text, present));
 	if (digestOf(salt, real) !== after) {
 		throw new ExpectedError(
-			t('The edit of {0} has a new secret, which Quorum does not store. Edit the file and save it again.', path),
+			t('The edit of {0} has a new secret, which Quorum does not store. Edit the file and save it again.', file.path),
 		);
 	}
 	return real;

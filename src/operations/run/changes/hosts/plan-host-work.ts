@@ -37,7 +37,8 @@ export type HostChange = FileChange | MachineChange | TextChange;
 
 export interface PlannedHost extends HostWork {
 	readonly diffs: readonly FileDiff[];
-	readonly notes: readonly string[];
+	readonly warnings: readonly string[];
+	readonly interruptions: readonly string[];
 	/** None of the components that the work concerns is working. */
 	readonly isDown: boolean;
 	/** One of them has a process. */
@@ -95,7 +96,8 @@ export async function planHostWork(
 			before: hideSecrets({ host: name, path }, before),
 			after: texts[index]?.text ?? '',
 		})),
-		notes: [...(review?.warnings ?? []), ...listInterruptions(work, state)],
+		warnings: review?.warnings ?? [],
+		interruptions: listInterruptions(work, state),
 		isDown: isDown(work, survey),
 		isRunning: services.some(({ component }) => componentIn(state, component)?.process),
 		isLeader: survey?.isLeader ?? false,
@@ -159,9 +161,9 @@ function isDown({ services, member }: NodeWork, survey: VoteSurvey | undefined):
 
 async function readFiles({ shell }: NodeLogin, changes: HostChanges, salt: string): Promise<SavedFile[]> {
 	const { machine, edits, others } = changes;
-	const edited = edits.map(({ target, before, after }) => ({
+	const edited = edits.map(({ target, before, after, isNew }) => ({
 		path: target,
-		before: digestOf(salt, before),
+		before: isNew ? 'missing' : digestOf(salt, before),
 		after: digestOf(salt, after),
 	}));
 	const paths = [...new Set(others.flatMap(change => workOf(change).files))];

@@ -7,7 +7,7 @@ import type { HostShell } from '../../../../host/node/shell.ts';
 import type { FileChange } from '../../../../model/changes/file-change.ts';
 import type { RealEdit } from '../../../changes/hosts/services.ts';
 import type { TextChange } from '../../../changes/request.ts';
-import { maxFileBytes, readRealFile } from '../node-file.ts';
+import { findRealFile, maxFileBytes, readRealFile } from '../node-file.ts';
 import { changedMeanwhile } from './new-texts.ts';
 
 type Edit = FileChange | TextChange;
@@ -30,21 +30,23 @@ function merge(first: Edit, rest: readonly Edit[]): Edit {
 
 async function readEdit(shell: HostShell, change: Edit): Promise<RealEdit> {
 	const { host, path } = change;
-	const { target, text: before } = await readRealFile(shell, host, path);
-	if (change.kind === 'write-file' && before !== change.original) {
+	const isNew = change.kind === 'write-file' && change.original === undefined;
+	const real = await (isNew ? findRealFile : readRealFile)(shell, host, path);
+	const { target = path, text: before = '' } = real ?? {};
+	if (change.kind === 'write-file' && real?.text !== change.original) {
 		throw changedMeanwhile(path, host);
 	}
-	const isProposed = change.kind === 'edit-file';
-	const after = isProposed
-		? applyFileChange(change, before)
-		: inFormOf(before, restoreSecrets(change, change.text, before));
-	if (after === before) {
+	const after =
+		change.kind === 'edit-file'
+			? applyFileChange(change, before)
+			: inFormOf(before, restoreSecrets(change, change.text, before));
+	if (after === before && !isNew) {
 		throw new ExpectedError(t('{0} on {1} already has this content.', path, host));
 	}
 	if (Buffer.byteLength(after) > maxFileBytes) {
 		throw new ExpectedError(t('{0} on {1} is larger than {2}.', path, host, formatBytes(maxFileBytes)));
 	}
-	return { path, target, before, after, component: isProposed ? change.component : undefined };
+	return { path, target, before, after, component: change.component, ...(isNew && { isNew }) };
 }
 
 const byteOrderMark = '\uFEFF';

@@ -1,0 +1,72 @@
+import { dirname, join } from 'node:path';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { readText, readTextIfExists } from '../../base/node/read-file.ts';
+import { stateFolder } from '../../base/node/state-folder.ts';
+import { isNodeHere } from '../../host/node/read-state.ts';
+import type { ChangeTarget } from '../../operations/changes/request.ts';
+import { hostSecretsOf } from '../../operations/changes/route.ts';
+import { canUndo } from '../../operations/changes/undo-plan.ts';
+import type { Plan } from '../../operations/plan.ts';
+import type { RolloutRequest } from '../../operations/rollout/request.ts';
+import { maxFileBytes } from '../../operations/run/changes/node-file.ts';
+import { findJournal } from '../../operations/run/journals.ts';
+import { planRollout } from '../../operations/run/rollout/plan-rollout.ts';
+import type { Flags } from '../flags.ts';
+import { readNodeChoice } from '../node-choice.ts';
+import { notify, printLines } from '../print.ts';
+import { terminalHost, uninterrupted } from '../terminal.ts';
+import type { OperationFlags } from './flags.ts';
+import { operateOnHosts, resume, undoChanges } from './operate.ts';
+
+export type ApplyFlags = OperationFlags & Pick<Flags, 'ssh' | 'hosts' | 'sshConfig'>;
+
+/** Returns the exit code. */
+export async function applyFile(path: string, flags: ApplyFlags): Promise<number> {
+	const limits = { maxBytes: maxFileBytes };
+	const request: RolloutRequest = {
+		name: path,
+		text: await readText(path, limits),
+		readBeside: name => readTextIfExists(join(dirname(path), name), limits),
+	};
+	const target = await chooseTarget(flags);
+	const terminal = terminalHost();
+	notify(t('Comparing {0} with the cluster.', path));
+	const { plan, isResumed, notes } = await uninterrupted(terminal, () => planRollout(request, target, terminal.signal));
+	if (!plan) {
+		await printLines([t('Nothing to change: the cluster already has this configuration.'), ...notes]);
+		return 0;
+	}
+	if (isResumed) {
+		notify(t('Plan {0} was interrupted while it rolled out this file. Resuming it.', plan.id));
+	}
+	const entered = { connection: { name: '', endpoints: [] }, secrets: {} };
+	const code =
+		isResumed && !flags.dryRun
+			? await resume(flags, plan.id)
+			: await operateOnHosts(flags, plan, entered, { secrets: hostSecretsOf(target) });
+	if (code === 1 && process.stdin.isTTY && !flags.yes) {
+		await offerWayBack(plan, flags);
+	}
+	return code;
+}
+
+async function chooseTarget(flags: ApplyFlags): Promise<ChangeTarget> {
+	const nodes = await readNodeChoice(flags);
+	if (nodes.kind === 'local' && flags.sshConfig !== undefined) {
+		throw new ExpectedError(t('--ssh-config requires --ssh or --hosts.'));
+	}
+	if (nodes.kind === 'local' && !(await isNodeHere())) {
+		throw new ExpectedError(t('Name the nodes of the cluster with --ssh HOST… or --hosts FILE.'));
+	}
+	return { name: '', isProduction: false, nodes, timeoutMs: flags.timeout };
+}
+
+/** It shows its own plan, and asks. */
+async function offerWayBack({ id }: Plan, flags: ApplyFlags): Promise<void> {
+	const journal = await findJournal(stateFolder(), id);
+	if (journal && canUndo(journal)) {
+		await printLines(['']);
+		await undoChanges(flags, id);
+	}
+}

@@ -1,0 +1,41 @@
+import { ExpectedError } from '../../../base/errors.ts';
+import { t } from '../../../base/localize.ts';
+import { stateFolder } from '../../../base/node/state-folder.ts';
+import { runScript } from '../../../host/node/ask-host.ts';
+import { backupFolder } from '../../changes/hosts/node-action.ts';
+import { canResume } from '../../journal.ts';
+import type { Plan } from '../../plan.ts';
+import { digestOf } from '../changes/hosts/new-texts.ts';
+import type { NodeLogin } from '../changes/node-login.ts';
+import { findJournal } from '../journals.ts';
+
+/** Prints the name of each folder whose timer runs. After a reboot, only the file of a timer is left. */
+const script = `for timer in "$1"*/timer.*; do
+	[ -e "$timer" ] && printf '%s\\n' "$timer" | grep -qsaF -f - /proc/[0-9]*/cmdline && basename "\${timer%/*}"
+done; :`;
+
+/**
+ * A node puts back a change that its plan has not confirmed, and would do so behind the back of a new plan. Returns that plan if
+ * it is a rollout of the same text that can be resumed. Otherwise throws `ExpectedError`.
+ */
+export async function findInterrupted(logins: readonly NodeLogin[], text: string): Promise<Plan | undefined> {
+	const found = await Promise.all(
+		logins.map(async ({ shell, machine }) => {
+			const folders = (await runScript(shell, script, [backupFolder({ planId: '' })])).match(/^[\w-]+/gm) ?? [];
+			return folders.map(id => ({ id, host: machine.name }));
+		}),
+	);
+	const [first, ...others] = found.flat();
+	if (!first) {
+		return undefined;
+	}
+	const { id, host } = first;
+	const journal = others.every(other => other.id === id) ? await findJournal(stateFolder(), id) : undefined;
+	if (journal && canResume(journal) && journal.plan.rollout === digestOf(id, text)) {
+		return journal.plan;
+	}
+	const advice = journal
+		? t('Undo that plan with `quorum plan undo {0}`, or wait until the node has put the change back.', id)
+		: t('Wait until that plan has ended, or the node has put the change back.');
+	throw new ExpectedError(`${t('Plan {0} has changed {1}, and has not confirmed that yet.', id, host)} ${advice}`);
+}

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { readKubeadmFile, refuseNewErrors } from '../../../../src/operations/rollout/kubeadm-file.ts';
+
+const cluster = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.3\n';
+const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
+const init = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nnodeRegistation: {}\n';
+const proxy = 'apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n';
+const typo = 'scheduler:\n  extraArgs:\n  - {name: leader-elekt, value: "true"}\n';
+const read = (...documents: string[]) => readKubeadmFile({ name: 'own.yaml', text: documents.join('---\n') });
+
+describe('The file of a rollout', () => {
+	it('has its two documents, and says which others stay out', () => {
+		const file = read('# Production\n', init, cluster, proxy, kubelet, '');
+		assert.deepEqual([file.cluster.trim(), file.kubelet.trim()], [cluster.trim(), kubelet.trim()]);
+		assert.deepEqual(file.notes, ['Not rolled out: KubeProxyConfiguration.']);
+	});
+
+	it('is refused without them, with one of them twice, or with invalid YAML', () => {
+		assert.throws(() => read(init), /own\.yaml has neither/);
+		assert.throws(() => read(''), /own\.yaml has neither/);
+		assert.throws(() => read(cluster, cluster), /more than one ClusterConfiguration/);
+		assert.throws(() => read(init, `${cluster}a: [\n`), /own\.yaml:\d+: the YAML is not valid/);
+	});
+
+	it('is refused for an error of lint, in its line, unless the cluster has it too or its document stays out', () => {
+		const check = (present: string, ...documents: string[]) =>
+			refuseNewErrors({ cluster: present, kubelet }, [read(...documents).source], { kubernetes: '1.34.3' });
+		assert.throws(() => check(cluster, init, cluster + typo), /\nown\.yaml:10: .*leader-elekt[^\n]*$/);
+		check(cluster + typo, init, cluster + typo);
+	});
+});
