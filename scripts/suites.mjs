@@ -163,6 +163,12 @@ export const suites = {
 		needs: { namespaces: true, sshd: true, drillNodes: true },
 		alone: true,
 	},
+	rollout: {
+		size: 'lab',
+		files: ['test/drills/kubeadm/rollout.test.ts'],
+		needs: { namespaces: true, sshd: true, upgradeNodes: true },
+		alone: true,
+	},
 	'drill-lab': {
 		size: 'lab',
 		files: ['test/drills/kubeadm/lab.test.ts'],
@@ -178,8 +184,9 @@ export const suites = {
 	},
 	'drill-window': {
 		size: 'lab',
-		files: ['test/drills/kubeadm/window.test.ts'],
+		files: ['window', 'rollout-window'].map(name => `test/drills/kubeadm/${name}.test.ts`),
 		needs: { namespaces: true, sshd: true, drillNodes: true, ...browser },
+		atOnce: 1,
 		alone: true,
 	},
 	'cluster-api': {

@@ -37,16 +37,19 @@ export async function ensureCluster() {
 	return { root, version: kubernetes.version, etcd, source: fresh ? 'made' : 'cache' };
 }
 
-/** The same for the kubeadm lab of the drills, whose nodes also have systemd, kube-proxy and CoreDNS. */
-export async function ensureDrillNodes() {
+/** The same for the kubeadm lab of the drills, whose nodes also have systemd, kube-proxy and CoreDNS. `withOlder`: for an upgrade. */
+export async function ensureDrillNodes({ withOlder = false } = {}) {
 	await ensureMachineTools();
 	const etcd = await ensureEtcd('3.6');
 	const kubernetes = await ensureCommands([...commands, 'kube-proxy']);
 	const coredns = await ensureCoreDns();
-	const name = `${kubernetes.version}-${etcd.version}-${coredns.version}-${packagesTag}`;
+	const older = withOlder ? await ensureOlderCommands([...commands, 'kube-proxy']) : undefined;
+	const name = [older?.version, kubernetes.version, etcd.version, coredns.version, packagesTag]
+		.filter(Boolean)
+		.join('-');
 	const root = join(cacheDir(), 'drill-nodes', name, 'root');
 	const fresh = await publish(dirname(root), draft =>
-		makeNodeRoot(draft, { kubernetes, etcd, coredns, morePackages: ['systemd'] }),
+		makeNodeRoot(draft, { kubernetes, etcd, coredns, older, morePackages: ['systemd'] }),
 	);
 	return { root, version: kubernetes.version, etcd, dnsVersion: coredns.version, source: fresh ? 'made' : 'cache' };
 }
@@ -66,6 +69,12 @@ async function ensureCommands(names, minor) {
 	const files = {};
 	for (const name of names) files[name] = (await ensureKubernetes(name, minor)).file;
 	return { files, version: (await ensureKubernetes('kubelet', minor)).version };
+}
+
+async function ensureOlderCommands(names) {
+	const version = condaVersions.olderKubernetes;
+	const { bin } = await installFromConda(version);
+	return { files: Object.fromEntries(names.map(name => [name, join(bin, name)])), version };
 }
 
 async function ensureCoreDns() {

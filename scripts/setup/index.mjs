@@ -100,6 +100,7 @@ export async function setUp({
 	strace = false,
 	drills = false,
 	drillNodes = false,
+	upgradeNodes = false,
 	sshd = false,
 	wine = false,
 	boringSsl = false,
@@ -110,7 +111,7 @@ export async function setUp({
 	const since = performance.now();
 	console.log('Set-up');
 	// Before the long builds, because no installation can provide them.
-	if (cluster || drillNodes) await assertClusterCanRun();
+	if (cluster || drillNodes || upgradeNodes) await assertClusterCanRun();
 	if (namespaces) await step('namespaces', ensureNamespaces);
 	const results = await Promise.allSettled([
 		step('packages', ensureNodeModules),
@@ -127,6 +128,9 @@ export async function setUp({
 		...(sshd ? [step('sshd', ensureSshd)] : []),
 		...(strace ? [step('strace', ensureStrace)] : []),
 		...(drills ? [step('tools of the drills', ensureDrillTools)] : []),
+		...(upgradeNodes
+			? [step('nodes for an upgrade', async () => (await ensureDrillNodes({ withOlder: true })).version)]
+			: []),
 		...(drillNodes ? [step('nodes of the drills', async () => (await ensureDrillNodes()).version)] : []),
 		...(boringSsl ? [step('BoringSSL', ensureBoringSsl)] : []),
 		...(wine ? [step('Wine', async () => (await ensureWine()).node)] : []),

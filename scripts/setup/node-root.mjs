@@ -17,24 +17,37 @@ const packages = [
 /** A part of the name of a root in the cache, so that another list of packages makes a new one. */
 export const packagesTag = createHash('sha256').update(packages.join()).digest('hex').slice(0, 8);
 
-/** Makes the folder `root` in `draft`. With `coredns`, it has the images of kubeadm's add-ons too. */
-export async function makeNodeRoot(draft, { kubernetes, etcd, coredns, morePackages = [] }) {
-	const { files, version } = kubernetes;
+/**
+ * Makes the folder `root` in `draft`. With `coredns`, it has the images of kubeadm's add-ons too. With `older`, it also has the
+ * images of that release, and its kubeadm and kubelet in /opt/older.
+ */
+export async function makeNodeRoot(draft, { kubernetes, etcd, coredns, older, morePackages = [] }) {
 	await installDebian(draft, [...packages, ...morePackages]);
-	const { kubeadm, kubelet, kubectl } = files;
+	const { kubeadm, kubelet, kubectl } = kubernetes.files;
 	for (const [command, file] of Object.entries({ kubeadm, kubelet, kubectl, etcdctl: etcd.etcdctl })) {
 		copyFileSync(file, join(draft, 'root', 'usr', 'bin', command));
 	}
-	const imageOf = name => ({ name: `${name}:v${version}`, files: { [name]: files[name] } });
+	for (const command of older ? ['kubeadm', 'kubelet'] : []) {
+		mkdirSync(join(draft, 'root', 'opt', 'older'), { recursive: true });
+		copyFileSync(older.files[command], join(draft, 'root', 'opt', 'older', command));
+	}
+	const imagesOf = name =>
+		[kubernetes, ...(older ? [older] : [])].map(({ files, version }) => ({
+			name: `${name}:v${version}`,
+			files: { [name]: files[name] },
+		}));
 	const images = [
 		{ name: 'pause:3.10.2', files: { busybox: join(draft, 'root', 'bin', 'busybox') }, entry: pause },
 		{ name: `etcd:${etcd.version}-0`, files: { etcd: etcd.etcd, etcdctl: etcd.etcdctl, etcdutl: etcd.etcdutl } },
-		...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map(imageOf),
+		...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].flatMap(imagesOf),
 	];
 	if (coredns) {
 		const fromRoot = ['/usr/sbin/ip*tables', '/usr/sbin/ip*tables-save', '/usr/sbin/ip*tables-restore'];
 		images.push(
-			{ ...imageOf('kube-proxy'), fromRoot: [...fromRoot, '/usr/lib/*/xtables/*', '/etc/protocols'] },
+			...imagesOf('kube-proxy').map(image => ({
+				...image,
+				fromRoot: [...fromRoot, '/usr/lib/*/xtables/*', '/etc/protocols'],
+			})),
 			{ name: `coredns/coredns:v${coredns.version}`, files: { coredns: coredns.file }, entry: ['coredns'] },
 		);
 	}
@@ -70,7 +83,7 @@ async function importImages(draft, images) {
 	const archive = join(root, 'images');
 	const manifest = [];
 	for (const { name, files, entry, fromRoot = [] } of images) {
-		const [id] = name.split(/[/:]/);
+		const id = name.replace(/[/:]/g, '-');
 		const bin = join(archive, id, 'usr', 'local', 'bin');
 		mkdirSync(join(archive, id, 'tmp'), { recursive: true, mode: 0o1777 });
 		mkdirSync(bin, { recursive: true });

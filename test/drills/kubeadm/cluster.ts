@@ -27,9 +27,9 @@ export interface Cluster extends Nodes {
 }
 
 /** This many control planes and a worker, ready for kubeadm. */
-export async function bootNodes(machines: Machines, size: number): Promise<Nodes> {
+export async function bootNodes(machines: Machines, size: number, { withOlder = false } = {}): Promise<Nodes> {
 	const { hosts } = machines;
-	const installed = await ensureDrillNodes();
+	const installed = await ensureDrillNodes({ withOlder });
 	await machines.start({
 		names: [...Array.from({ length: size }, (_, index) => `cp-${index + 1}`), 'worker-1'],
 		script: join(import.meta.dirname, 'node.sh'),
@@ -41,8 +41,8 @@ export async function bootNodes(machines: Machines, size: number): Promise<Nodes
 	return { machines, hosts, controlPlanes: hosts.slice(0, size), installed };
 }
 
-/** Runs kubeadm on each node. */
-export async function installCluster(nodes: Nodes): Promise<Cluster> {
+/** Runs kubeadm on each node. `isPlain`: without an audit log. */
+export async function installCluster(nodes: Nodes, { isPlain = false } = {}): Promise<Cluster> {
 	const { machines, hosts, controlPlanes, installed } = nodes;
 	const { dir } = machines;
 	const size = controlPlanes.length;
@@ -55,7 +55,9 @@ export async function installCluster(nodes: Nodes): Promise<Cluster> {
 		machines.launch(process.execPath, balancer, workstationAddress, ...addresses);
 	}
 	const key = randomBytes(32).toString('hex');
-	await first.run('cat >/root/kubeadm.yaml', writeKubeadmFile(first, installed, key, size > 1 ? endpoint : undefined));
+	const choices = { isPlain, ...(size > 1 && { endpoint }) };
+	await first.run('cat >/root/kubeadm.yaml', writeKubeadmFile(first, installed, key, choices));
+	if (isPlain) await Promise.all(hosts.map(host => host.run('rm -r /etc/kubernetes/audit')));
 	const ignored = '--ignore-preflight-errors=SystemVerification,NumCPU,Mem,Swap,ImagePull';
 	await first.run(`kubeadm init --config /root/kubeadm.yaml --upload-certs ${ignored}`);
 	await copyCredentials(first, dir);

@@ -80,7 +80,12 @@ export interface Versions {
 }
 
 /** Without `endpoint`, all clients use the first node. */
-export function writeKubeadmFile(first: Host, versions: Versions, certificateKey: string, endpoint?: string): string {
+export function writeKubeadmFile(
+	first: Host,
+	versions: Versions,
+	certificateKey: string,
+	{ endpoint, isPlain }: { readonly endpoint?: string; readonly isPlain: boolean },
+): string {
 	const apiVersion = 'kubeadm.k8s.io/v1beta4';
 	const mount = (name: string, path: string) => ({
 		name,
@@ -105,10 +110,12 @@ export function writeKubeadmFile(first: Host, versions: Versions, certificateKey
 			networking: { podSubnet: '10.244.0.0/16' },
 			dns: { imageTag: `v${versions.dnsVersion}` },
 			etcd: { local: { imageTag: `${versions.etcd.version}-0` } },
-			apiServer: {
-				extraArgs: Object.entries(audit).map(([name, value]) => ({ name, value })),
-				extraVolumes: [mount('audit-policy', '/etc/kubernetes/audit'), mount('audit-log', '/var/log/kubernetes')],
-			},
+			apiServer: isPlain
+				? {}
+				: {
+						extraArgs: Object.entries(audit).map(([name, value]) => ({ name, value })),
+						extraVolumes: [mount('audit-policy', '/etc/kubernetes/audit'), mount('audit-log', '/var/log/kubernetes')],
+					},
 		},
 		{
 			apiVersion: 'kubelet.config.k8s.io/v1beta1',
