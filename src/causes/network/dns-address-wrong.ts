@@ -13,6 +13,7 @@ import {
 	isSetEverywhere,
 	type WrongDns,
 } from '../../kubernetes/analysis/dns-of-nodes.ts';
+import { kubeletConfigMap } from '../../kubernetes/analysis/kubelet-config-map.ts';
 import { nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { onObject } from '../../kubernetes/steps/object-steps.ts';
 
@@ -78,7 +79,7 @@ function moveService(address: string): ManualStep[] {
 	return [
 		manual(
 			t(
-				'All kubelets use {0}. Save the Service as kube-dns.yaml, and set clusterIP and clusterIPs to this address there.',
+				'Save the output of this command as kube-dns.yaml. In that file, set clusterIP and clusterIPs to {0}, which the kubelets use.',
 				address,
 			),
 			{
@@ -92,13 +93,12 @@ function moveService(address: string): ManualStep[] {
 }
 
 function moveKubelets({ expected }: WrongDns, where: string, facts: Partial<Facts>): ManualStep[] {
-	const configMap = { kind: 'ConfigMap', namespace: 'kube-system', name: 'kubelet-config' };
 	const inConfigMap = manual(
 		t(
 			'Also set clusterDNS to {0} in the ConfigMap kubelet-config. kubeadm uses it at each join and upgrade.',
 			expected,
 		),
-		{ calls: [onObject('edit', configMap)] },
+		{ calls: [onObject('edit', kubeletConfigMap)] },
 	);
 	return [
 		manual(t('On {0}, set clusterDNS to {1}, and restart the kubelet.', where, expected)),

@@ -4,6 +4,8 @@ import { kubernetesFlag } from '../../config/schema/flags/kubernetes-flags.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
 import type { Flags } from '../../model/flags.ts';
+import { kubeletConfigMap } from './kubelet-config-map.ts';
+import { subjectOfObject } from './problem.ts';
 
 type KubeletFacts = Pick<Facts, 'nodes'> & Partial<Pick<Facts, 'kubeletAccess' | 'kubeadmConfig'>>;
 
@@ -30,13 +32,7 @@ export function* findOpenKubelets(
 					message,
 				),
 				severity,
-				subject: {
-					kind: 'object',
-					apiVersion: 'v1',
-					kindName: 'ConfigMap',
-					namespace: 'kube-system',
-					name: 'kubelet-config',
-				},
+				subject: subjectOfObject(kubeletConfigMap),
 				data: { flag },
 			};
 		}

@@ -11,8 +11,9 @@ import {
 	parseAddress,
 } from '../../analysis/applications/named-service.ts';
 import { dnsFacts, findConfiguredDns, findWrongDns } from '../../analysis/dns-of-nodes.ts';
+import { kubeletConfigMap } from '../../analysis/kubelet-config-map.ts';
 import type { Lists } from '../../analysis/lookup.ts';
-import { called } from '../../analysis/problem.ts';
+import { called, subjectOfObject } from '../../analysis/problem.ts';
 import { isFinished } from '../../analysis/recovery.ts';
 import { perWorkload, type Sight } from '../../analysis/workloads/workloads.ts';
 
@@ -48,13 +49,7 @@ export default check({
 					address,
 					expected,
 				),
-				subject: {
-					kind: 'object',
-					apiVersion: 'v1',
-					kindName: 'ConfigMap',
-					namespace: 'kube-system',
-					name: 'kubelet-config',
-				},
+				subject: subjectOfObject(kubeletConfigMap),
 			};
 		}
 		const pods = facts.savedObjects ? facts.pods.objects.filter(pod => !isFinished(pod)) : [];

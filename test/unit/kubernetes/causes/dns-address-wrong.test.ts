@@ -27,6 +27,6 @@ describe('The steps for a wrong address of DNS', () => {
 			moveService(facts);
 			facts.hosts = JSON.parse(JSON.stringify(facts.hosts).replaceAll('10.96.0.100', '10.96.0.10'));
 		};
-		assert.match(stepsOf(keepDefault), /^All kubelets use 10.96.0.10.*\nCreate the Service again/);
+		assert.match(stepsOf(keepDefault), /^Save the output .* to 10.96.0.10, .*\nCreate the Service again/);
 	});
 });
