@@ -12,6 +12,11 @@ export function isLoopback(url: string): boolean {
 	);
 }
 
+/** Whether an address of an interface tells its machine from others. Loopback and link-local addresses do not. */
+export function isOwnAddress(address: string): boolean {
+	return !/^(?:127\.|::1$|fe80:)/.test(address);
+}
+
 /** Whether the host is a wildcard listen address (`0.0.0.0` or `[::]`), which clients cannot connect to. */
 export function isUnspecified(url: string): boolean {
 	return ['0.0.0.0', '::'].includes(hostOf(url));

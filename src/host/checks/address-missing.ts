@@ -1,5 +1,5 @@
 import { parseAddress } from '../../base/formats/ip.ts';
-import { canonicalHost, hostOf } from '../../base/hosts.ts';
+import { canonicalHost, hostOf, isOwnAddress } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { isMemberOfServer } from '../../model/rancher.ts';
@@ -79,7 +79,7 @@ function describeMissing(
 }
 
 function listAddresses({ addresses }: HostState): string {
-	const present = addresses.map(canonicalHost).filter(each => !/^(?:127\.|::1$|fe80:)/.test(each));
+	const present = addresses.map(canonicalHost).filter(isOwnAddress);
 	return t('Its addresses are: {0}.', present.slice(0, 4).join(', ') || t('none'));
 }
 

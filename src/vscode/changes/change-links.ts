@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { Uri } from 'vscode';
 import { t } from '../../base/localize.ts';
-import { removed } from '../../base/secrets.ts';
+import { showMasksAsHidden } from '../../base/masks.ts';
 import { yamlText } from '../../base/yaml-text.ts';
 import { changeBetween } from '../../config/editor/line-change.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
@@ -41,8 +41,7 @@ export function listChangeLinks(run: SessionRun, item: LeadItem): PageAction[] {
 
 function showItem(item: StateItem | undefined): string {
 	const text = item === undefined ? '' : (item.text ?? `# ${item.name}\n${yamlText(item.content ?? {})}`);
-	// In a diff, the usual mask would read as a part of the change.
-	return text.replaceAll(removed, t('(hidden)'));
+	return showMasksAsHidden(text);
 }
 
 /** Only a snapshot has all fields of a deleted object. */

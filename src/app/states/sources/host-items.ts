@@ -1,3 +1,4 @@
+import { isOwnAddress } from '../../../base/hosts.ts';
 import { filesOf, isRead, machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { maskFile } from '../../../host/mask/mask-state.ts';
 import type { Facts } from '../../../model/facts.ts';
@@ -77,7 +78,7 @@ export function nameKernelSetting(path: string): string {
 /** Each is left out if it was not read. */
 function listMachineSettings(state: HostState): StateItem[] {
 	const { kernel, routes, components, blockingRules, swaps, disks } = state;
-	const addresses = [...new Set(state.addresses)].filter(each => !/^(?:127\.|::1$|fe80:)/.test(each)).sort();
+	const addresses = [...new Set(state.addresses)].filter(isOwnAddress).sort();
 	const units = components.flatMap(({ unit }) => (unit?.enabled === undefined ? [] : [[unit.name, unit.enabled]]));
 	const settings: Record<string, Json | false | undefined> = {
 		kernel:
