@@ -87,8 +87,12 @@ async function findRecording(
 	}
 	using held = new HeldLines(lines(only.path, signal));
 	await held.holdUpTo(100);
-	return /^\{\s{0,9}"format": ?\d+,\s{0,9}"quorum":/.test(held.lines.slice(0, 3).join('')) ? only.path : undefined;
+	return startOfRecording.test(held.lines.slice(0, 5).join('')) ? only.path : undefined;
 }
+
+/** As Quorum writes it, or with sorted keys, as after `jq -S`. */
+const startOfRecording =
+	/^\{\s{0,9}(?:"format": ?\d+,\s{0,9}"quorum":|"connection": ?\{\s{0,19}"name":.{1,999}"skipVerify":)/;
 
 async function readListed(listed: Listed, reading: PlacedReading, input: HeldLines | undefined): Promise<Saved> {
 	const { form, texts, etcdFiles } = listed;
