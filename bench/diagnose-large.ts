@@ -1,4 +1,4 @@
-import { keepStateOf } from '../src/app/states/earlier-state.ts';
+import { keepStateOf } from '../src/app/states/keep-state.ts';
 import type { Baseline } from '../src/app/states/state-options.ts';
 import { defaultSettings } from '../src/engine/check.ts';
 import { connectedCluster } from './connected-cluster.ts';

@@ -4,6 +4,8 @@ import { finish } from '../base/node/yielding.ts';
 import { isEnabled } from '../engine/check.ts';
 import type { Collected } from '../engine/collect.ts';
 import { diagnosing } from '../engine/diagnose.ts';
+import { explain } from '../engine/explain.ts';
+import { listFailures } from '../engine/failures.ts';
 import { removingSecrets } from '../engine/redact.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
 import { findBetterCopy } from '../etcd/analysis/copies/better-copy.ts';
@@ -23,7 +25,7 @@ import { memberSource } from './leads/sources/members.ts';
 import type { FilesOfHosts } from './nodes/files-of-hosts.ts';
 import { chooseEtcdRules, hasKubernetes, type ChooseRules } from './rules.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
-import { addingChanges } from './states/add-changes.ts';
+import { addingRevisions } from './states/add-changes.ts';
 import { compareWithEarlier } from './states/earlier-state.ts';
 import { isDataUncompared, listUnreadSources } from './unread-sources.ts';
 
@@ -78,8 +80,11 @@ export async function judgeWithoutSecrets(
 	const hostFiles = hosts && (await import('./nodes/files-of-hosts.ts')).parseFilesOfHosts(hosts);
 	const leadSources = isOnlyEtcd ? [memberSource] : (await import('./leads/sources/index.ts')).leadSources;
 	const loaded = { chooseRules, hostFiles, leadSources };
-	const run = await finish(judging(collected, source, options, takenAt, loaded), signal, 1);
-	return options.states ? compareWithEarlier(run, options.states, leadSources, signal) : run;
+	if (!options.states) {
+		return finish(judging(collected, source, options, takenAt, loaded), signal, 1);
+	}
+	const run = await finish(judgingPresent(collected, source, options, takenAt, loaded), signal, 1);
+	return compareWithEarlier(run, options.states, leadSources, signal);
 }
 
 interface Loaded {
@@ -89,8 +94,20 @@ interface Loaded {
 	readonly leadSources?: readonly LeadSource[];
 }
 
-/** The one way from the facts of a cluster to its report. */
+/** The run of facts that are compared with no earlier state. */
 export function* judging(
+	collected: Collected,
+	source: Judged,
+	options: Judging,
+	takenAt: number,
+	loaded: Loaded,
+): Generator<void, Run> {
+	const run = yield* judgingPresent(collected, source, options, takenAt, loaded);
+	return yield* addingRevisions(run, listFailures(explain(run.report)), loaded.leadSources ?? [memberSource]);
+}
+
+/** The one way from the facts of a cluster to its report. */
+function* judgingPresent(
 	given: Collected,
 	source: Judged,
 	options: Judging,
@@ -144,8 +161,7 @@ export function* judging(
 		...(planOptions && { planOptions }),
 	});
 	const judgedWith = { only, ownFiles, quotaBytes, states, ...(access && { access }) };
-	const run = { collected, report: hostFiles?.place(report) ?? report, checks, options: judgedWith };
-	return yield* addingChanges(run, leadSources);
+	return { collected, report: hostFiles?.place(report) ?? report, checks, options: judgedWith };
 }
 
 function joinErrors(all: readonly FileErrors[]): FileErrors {

@@ -45,7 +45,11 @@ function signOf({ check, subject, data }: Finding): string {
 }
 
 export function listSigns(explained: Explained): string[] {
-	return [...new Set(listFailures(explained).flatMap(({ signs }) => signs))];
+	return joinSigns(listFailures(explained));
+}
+
+export function joinSigns(failures: readonly Failure[]): string[] {
+	return [...new Set(failures.flatMap(({ signs }) => signs))];
 }
 
 /** Whether a run with the signs `seen` had a fault. One that has spread since, or shares a symptom with an old one, differs in some. */

@@ -4,6 +4,8 @@ import { compareWithEarlier } from '../../src/app/states/earlier-state.ts';
 import { takingState } from '../../src/app/states/take-state.ts';
 import { atOnce } from '../../src/base/at-once.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
+import { explain } from '../../src/engine/explain.ts';
+import { listFailures } from '../../src/engine/failures.ts';
 import { readRecording } from './recordings.ts';
 
 const { signal } = new AbortController();
@@ -17,7 +19,7 @@ export function runOfText(text: string, edit?: (facts, recording) => unknown) {
 	const recording = JSON.parse(text);
 	edit?.(recording.facts, recording);
 	const run = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });
-	return { ...run, state: atOnce(takingState(run, leadSources)) };
+	return { ...run, state: atOnce(takingState(run, listFailures(explain(run.report)), leadSources)) };
 }
 
 export function compareRuns(earlier, present) {

@@ -90,8 +90,8 @@ function chooseCause(
 	now: Judged,
 ): TroubleCause {
 	const { cause, because, evidence, effect, impact, certainty = 'likely' } = shown;
-	// The reason from a host, such as a missing file, does not name what fails.
-	const text = cause.startsWith('host/') && effect !== undefined ? t('{0} because {1}.', effect, because) : because;
+	// A reason, such as a missing file or a full quota, does not name what fails.
+	const text = effect === undefined ? because : t('{0} because {1}.', effect, because);
 	const later = { cause, because, evidence, text, impact, certainty, entry: decideEntry(shown, now) };
 	if (!before) {
 		return later;

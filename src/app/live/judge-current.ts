@@ -7,8 +7,8 @@ import { withHistory } from '../../report/since.ts';
 import type { CommandAccess } from '../command-writer.ts';
 import type { Run } from '../diagnosis.ts';
 import { judgeWithoutSecrets } from '../judge.ts';
-import { keepStateOf } from '../states/earlier-state.ts';
-import type { StateOptions } from '../states/state-options.ts';
+import { describeUnkept, tryToKeep, withNotes, type Unkept } from '../states/keep-state.ts';
+import { StateReader } from '../states/state-reader.ts';
 import { findReadingTime, listNames, readHeldFacts, type Held } from './held-facts.ts';
 import { addAgeOfHosts } from './held-hosts.ts';
 import { describeSituation, readApiState, readPageStates, readPodStates, readStatusStates } from './situation.ts';
@@ -41,9 +41,9 @@ export interface Judgment extends Omit<Confirmed, 'report'> {
 	/** When the judging began, and how long it took. */
 	readonly at: number;
 	readonly tookMs: number;
-	/** When the live view last stored a state. */
-	readonly keptAt?: number | undefined;
-	readonly loaded?: StateOptions['loaded'];
+	/** When the live view last stored a state, and what of it was not stored. */
+	readonly kept?: (Unkept & { readonly at: number }) | undefined;
+	readonly reader?: StateReader;
 }
 
 /**
@@ -117,7 +117,7 @@ export async function judgeHeld(
 		baseline: diagnosis?.options?.states?.baseline,
 		usesKept: about.keepsStates ?? false,
 		readAt: (name: FactName) => findReadingTime(held, name),
-		loaded: before?.loaded ?? new Map(),
+		reader: before?.reader ?? new StateReader(),
 	};
 	const options = {
 		only: [],
@@ -143,16 +143,10 @@ export async function judgeHeld(
 	// On a busy machine, most of the time is spent waiting.
 	const tookMs = Math.min(performance.now() - started, process.cpuUsage(usage).user / 1000);
 	// While details are missing, the state would lack the faults that they show.
-	const isDue = states.usesKept && held.details && !open.awaits && Math.abs(now - (before?.keptAt ?? 0)) >= keepingMs;
-	await (isDue && keepStateOf(run, signal));
-	const judgment = {
-		...open,
-		held,
-		report,
-		at: now,
-		tookMs,
-		keptAt: isDue ? now : before?.keptAt,
-		loaded: states.loaded,
-	};
-	return { run: { ...diagnosis, ...run, report }, judgment };
+	const isDue = states.usesKept && held.details && !open.awaits && Math.abs(now - (before?.kept?.at ?? 0)) >= keepingMs;
+	const kept = isDue ? { ...(await tryToKeep(run, signal)), at: now } : before?.kept;
+	// Storing a state also deletes some.
+	const reader = isDue ? new StateReader() : states.reader;
+	const judgment = { ...open, held, report, at: now, tookMs, kept, reader };
+	return { run: withNotes({ ...diagnosis, ...run, report }, kept ? describeUnkept(kept, run) : []), judgment };
 }

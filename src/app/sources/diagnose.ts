@@ -2,7 +2,8 @@ import type { ComponentSpec } from '../../model/facts.ts';
 import type { DiagnoseOptions, OwnFiles } from '../diagnosis.ts';
 import { keepEarlyPromise } from '../early-report.ts';
 import type { KubernetesHost, KubernetesRun } from '../kubernetes/diagnose.ts';
-import { compareWithEarlier, keepStateOf } from '../states/earlier-state.ts';
+import { compareWithEarlier } from '../states/earlier-state.ts';
+import { keepStateOf } from '../states/keep-state.ts';
 import type { Baseline } from '../states/state-options.ts';
 import type { DiagnosisSource } from './source.ts';
 

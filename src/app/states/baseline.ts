@@ -1,11 +1,15 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { readDocument } from '../../base/node/read-file.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { defaultSettings } from '../../engine/check.ts';
+import { explain } from '../../engine/explain.ts';
+import { listFailures } from '../../engine/failures.ts';
 import { openSaved } from '../../saved/node/open-saved.ts';
 import type { DiagnoseOptions, Host, Run } from '../diagnosis.ts';
 import { diagnoseBackup } from '../kubernetes/diagnose-backup.ts';
 import { leadSources } from '../leads/sources/index.ts';
+import { replayFile } from '../runs/replay.ts';
 import { diagnoseSaved } from '../saved/diagnose-saved.ts';
 import type { Baseline } from './state-options.ts';
 import { takingState } from './take-state.ts';
@@ -19,7 +23,7 @@ export async function readBaseline(
 	encryptionProviderConfig?: string,
 ): Promise<Baseline> {
 	const run = await judgeFile(path, { ...host, progress: () => undefined }, encryptionProviderConfig);
-	const state = await finish(takingState(run, leadSources), host.signal);
+	const state = await finish(takingState(run, listFailures(explain(run.report)), leadSources), host.signal, 1);
 	if (state.groups.every(({ items }) => items.length === 0)) {
 		throw new ExpectedError(t('{0} has no objects, hosts or members to compare with.', path));
 	}
@@ -30,6 +34,10 @@ async function judgeFile(path: string, host: Host, encryptionProviderConfig: str
 	using open = await openSaved([path], host);
 	if (open.showsCluster) {
 		return await diagnoseSaved(open, [], options, host);
+	}
+	// The readers of files and of recordings say what is damaged.
+	if (open.listed.every(({ form }) => form === 'text') && /^\s*\{/.test(await readDocument(path))) {
+		return await replayFile(path, options);
 	}
 	if (open.listed.every(({ form, etcdFiles }) => form !== 'other' && etcdFiles.length === 0)) {
 		throw new ExpectedError(t('{0} is not a recording, a support bundle or a snapshot of etcd.', path));

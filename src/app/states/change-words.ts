@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import type { ChangeEntry } from '../../model/course.ts';
-import type { FieldChange, LeadItem } from '../../model/shapes/lead-shape.ts';
+import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import { subjectKey } from '../../model/subject.ts';
 import { formatClock } from '../../report/page/course-words.ts';
 import { findChangeTime } from './compare-groups.ts';
@@ -51,7 +51,7 @@ export function toChangeItem(change: FoundChange, now: number): LeadItem {
 		...(nodes.length > 0 && { nodes }),
 		...(at === undefined ? { since: Math.round(since) } : { at: Math.round(at) }),
 		...(by !== undefined && { by }),
-		...(fields.length > 0 && { fields: fields.slice(0, maxFields) }),
+		...(fields.length > 0 && { fields: fields.slice(0, maxFields).map(({ text: _text, ...field }) => field) }),
 	};
 }
 
@@ -64,7 +64,7 @@ export function toChangeEntry(change: FoundChange, now: number): ChangeEntry {
 	return {
 		id: `${at ?? difference.item.uid ?? ''} ${what}`,
 		kind: 'change',
-		text: by === undefined ? what : t('{0}: {1}', by, what),
+		text: by === undefined ? what : t('{0} (by {1})', what, by),
 		...(at === undefined ? { at: now, after: difference.since } : { at }),
 		...(subject && { deleted: subjectKey(subject) }),
 	};
@@ -75,28 +75,28 @@ function findWriter({ at, difference: { after } }: FoundChange): string | undefi
 	return at === undefined || after?.by === 'unknown' ? undefined : after?.by;
 }
 
-function describeChange({ subject, fields, difference, alike }: FoundChange): string {
+function describeChange({ subject, fields, toClauses, difference, alike }: FoundChange): string {
 	const { before, after, source } = difference;
 	const nodes = alike.flatMap(({ node }) => node ?? []);
+	const clauses = toClauses?.(namesOf(nodes)) ?? [];
+	if (clauses.length > 0) {
+		return joinFirst(clauses);
+	}
 	const what = nodes.length > 0 ? t('{0} on {1}', subject, namesOf(nodes)) : subject;
 	if (!after) {
 		// A host is asked only for the files that its settings name.
 		return source === 'hosts' ? t('{0} is gone or no longer used', what) : t('{0} was deleted', what);
 	}
 	if (!before) {
-		return source === 'hosts' ? t('{0} is new', what) : t('{0} was created', what);
+		return source === 'hosts' ? t('{0} is new or was not used before', what) : t('{0} was created', what);
 	}
 	if (fields.length === 0) {
-		return before.uid === after.uid ? t('{0} changed', what) : t('{0} was created again', what);
+		return before.uid === after.uid ? t('{0} changed', what) : t('{0} was deleted and created again', what);
 	}
-	const more = fields.length - maxFieldsInText;
-	const shown = [...fields.slice(0, maxFieldsInText).map(describeField), ...(more > 0 ? [t('{0} more', more)] : [])];
-	return t('{0}, {1}', what, shown.join('; '));
+	return t('{0}, {1}', what, joinFirst(fields.map(({ text }) => text)));
 }
 
-function describeField({ field, before, after }: FieldChange): string {
-	if (before !== undefined && after !== undefined) {
-		return `${field} ${before} → ${after}`;
-	}
-	return after === undefined ? t('{0} removed: {1}', field, before ?? '') : t('{0} added: {1}', field, after);
+function joinFirst(parts: readonly string[]): string {
+	const more = parts.length - maxFieldsInText;
+	return [...parts.slice(0, maxFieldsInText), ...(more > 0 ? [t('and {0} more', more)] : [])].join('; ');
 }

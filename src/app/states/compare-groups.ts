@@ -1,6 +1,10 @@
-import { isDeepStrictEqual } from 'node:util';
+import { hash } from 'node:crypto';
+import { memoize } from '../../base/memoize.ts';
 import type { StateGroup, StateItem } from '../../model/states/kept-state.ts';
 import type { Difference } from './state-source.ts';
+
+/** An item is compared many times, and a deep comparison of all items of a large cluster would block the editor. */
+export const digestOf = memoize((item: StateItem): string => hash('sha256', JSON.stringify(item), 'base64'));
 
 /** The items that differ between two readings of a group. What one of them could not read is neither new nor deleted. */
 export function* compareGroups(earlier: StateGroup, present: StateGroup): Generator<void, Difference[]> {
@@ -13,7 +17,7 @@ export function* compareGroups(earlier: StateGroup, present: StateGroup): Genera
 	for (const after of present.items) {
 		const before = unmatched.get(after.name);
 		unmatched.delete(after.name);
-		if (before ? !isDeepStrictEqual(before, after) : wouldHave(earlier, after)) {
+		if (before ? digestOf(before) !== digestOf(after) : wouldHave(earlier, after)) {
 			differences.push({ ...about, before, after, item: after });
 		}
 		yield;

@@ -1,91 +1,98 @@
 import { t } from '../../base/localize.ts';
-import { finish } from '../../base/node/yielding.ts';
+import { finish, yieldToEventLoop } from '../../base/node/yielding.ts';
 import { explain } from '../../engine/explain.ts';
 import { hasFault, listFailures, type Failure } from '../../engine/failures.ts';
-import type { StateGroup } from '../../model/states/kept-state.ts';
+import type { StateGroup, StateSummary } from '../../model/states/kept-state.ts';
 import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
-import { addingChanges } from './add-changes.ts';
+import { addingChanges, addingRevisions, type Comparison } from './add-changes.ts';
 import { compareGroups } from './compare-groups.ts';
-import { areOtherClusters, sharePlace } from './identity.ts';
+import { areOtherClusters, haveOtherApiService, sharePlace } from './identity.ts';
+import { withNotes } from './keep-state.ts';
+import { describeFault } from './present-fault.ts';
 import type { Baseline, StateOptions, TakenState } from './state-options.ts';
+import { StateReader } from './state-reader.ts';
 import type { Difference } from './state-source.ts';
-import { keepState, listStates, orNone, readGroups, type StoredState } from './state-store.ts';
+import type { StoredState } from './state-store.ts';
 import { takingState } from './take-state.ts';
 
 /** A change can be older than the last state without a symptom. So many states of each group are tried, until one shows a suspect. */
 const maxRounds = 3;
+/** If all states have the fault, the changes of this time are shown. Quorum default. */
+const recentMs = 86_400_000;
+
+type WithState = Run & { readonly state: TakenState };
 
 /** Adds the present state to a run, and what has changed since the cluster last worked. */
 export async function compareWithEarlier<Judged extends Run>(
 	given: Judged,
-	options: StateOptions,
+	{ baseline, usesKept, readAt, reader = new StateReader() }: StateOptions,
 	sources: readonly LeadSource[],
 	signal: AbortSignal,
 ): Promise<Judged> {
-	const state = await finish(takingState(given, sources, options.readAt), signal);
-	const run = { ...given, state };
-	const failures = listFailures(explain(run.report));
-	if (options.baseline) {
-		return compareWithBaseline(run, options.baseline, failures, sources, signal);
+	await yieldToEventLoop();
+	const failures = listFailures(explain(given.report));
+	const run = { ...given, state: await inSlices(takingState(given, failures, sources, readAt), signal) };
+	if (baseline) {
+		const refusal = refuseBaseline(baseline, run.state);
+		return refusal === undefined
+			? compareWithBaseline(run, baseline, failures, signal)
+			: withNotes(await addRevisions(run, failures, signal), [refusal]);
 	}
-	if (!options.usesKept || failures.length === 0) {
-		options.loaded?.clear();
-		return run;
+	if (!usesKept || failures.length === 0) {
+		reader.clear();
+		return addRevisions(run, failures, signal);
 	}
-	const problems = new Set<string>();
-	const compared = await compareWithKept(run, failures, options, sources, text => problems.add(text), signal);
-	return withNotes(
-		compared,
-		[...problems].slice(0, 1).map(problem => t('An earlier state was not compared: {0}', problem)),
-	);
+	const compared = await compareWithKept(run, failures, reader, signal);
+	const { problem } = reader;
+	return withNotes(compared, problem === undefined ? [] : [t('An earlier state was not compared: {0}', problem)]);
 }
 
-/** A folder that cannot be written is noted only beside a fault, which then has no earlier state. */
-export async function keepStateOf<Judged extends Run>(run: Judged, signal: AbortSignal): Promise<Judged> {
-	const problems: string[] = [];
-	await (run.state && keepState(run.state, signal).catch(orNone(problem => problems.push(problem))));
-	const notes = problems.map(problem =>
-		t('Quorum cannot show what has changed, because it keeps no states: {0}', problem),
-	);
-	return run.state?.summary.signs.length && !run.changes?.length ? withNotes(run, notes) : run;
+/** Starts in a turn of its own. Otherwise the slices of several short stages would add up to one long block. */
+async function inSlices<Result>(work: Generator<void, Result>, signal: AbortSignal): Promise<Result> {
+	await yieldToEventLoop();
+	return finish(work, signal, 1);
 }
 
-type WithState = Run & { readonly state: TakenState };
+/** A run of a file has them already. */
+async function addRevisions<Judged extends WithState>(
+	run: Judged,
+	failures: readonly Failure[],
+	signal: AbortSignal,
+): Promise<Judged> {
+	return run.changes ? run : inSlices(addingRevisions(run, failures, run.state.sources), signal);
+}
 
-function withNotes<Judged extends Run>(run: Judged, notes: readonly string[]): Judged {
-	return notes.length === 0 ? run : { ...run, report: { ...run.report, notes: [...run.report.notes, ...notes] } };
+/** Why the file cannot be compared. */
+function refuseBaseline({ path, summary, groups }: Baseline, present: TakenState): string | undefined {
+	const { identity, takenAt } = present.summary;
+	// A CA that was replaced on the same hosts is a change.
+	const hasUids = identity.uid !== undefined && summary.identity.uid !== undefined;
+	const isOther = areOtherClusters(identity, summary.identity) && (hasUids || !sharePlace(identity, summary.identity));
+	if (isOther || (!hasUids && haveOtherApiService(groups, present.groups))) {
+		return t('{0} was not compared, because it is from another cluster.', path);
+	}
+	if (summary.takenAt > takenAt) {
+		return t('{0} was not compared, because it is newer than this diagnosis.', path);
+	}
+	if (!groups.some(({ name }) => present.groups.some(group => group.name === name))) {
+		return t('{0} was not compared, because it has nothing that this diagnosis could read.', path);
+	}
+	return undefined;
 }
 
 async function compareWithBaseline<Judged extends WithState>(
 	run: Judged,
 	{ path, summary, groups }: Baseline,
 	failures: readonly Failure[],
-	sources: readonly LeadSource[],
 	signal: AbortSignal,
 ): Promise<Judged> {
-	const { identity, takenAt } = run.state.summary;
-	// A CA that was replaced on the same hosts is a change.
-	const hasUids = identity.uid !== undefined && summary.identity.uid !== undefined;
-	if (areOtherClusters(identity, summary.identity) && (hasUids || !sharePlace(identity, summary.identity))) {
-		return withNotes(run, [t('{0} was not compared, because it is from another cluster.', path)]);
-	}
-	if (summary.takenAt > takenAt) {
-		return withNotes(run, [t('{0} was not compared, because it is newer than this diagnosis.', path)]);
-	}
-	if (!groups.some(({ name }) => run.state.groups.some(group => group.name === name))) {
-		return withNotes(run, [t('{0} was not compared, because it has nothing that this diagnosis could read.', path)]);
-	}
-	const differences = await finish(comparing(groups, run.state.groups), signal);
-	const signs = new Set(summary.signs);
-	const fresh = failures.filter(failure => !hasFault(signs, failure.signs));
-	const comparison = {
-		differences,
-		since: summary.takenAt,
-		failures: fresh.length > 0 ? fresh : failures,
-		isAsked: true,
-	};
-	const compared = await finish(addingChanges(run, sources, comparison), signal);
+	const { sources } = run.state;
+	const lacked = listLacked(failures, summary);
+	const fault = describeFault(run, lacked.length > 0 ? lacked : failures, sources);
+	const differences = await inSlices(comparing(groups, run.state.groups), signal);
+	const comparison: Comparison = { differences, since: summary.takenAt, state: 'asked' };
+	const compared = await inSlices(addingChanges(run, fault, sources, comparison), signal);
 	return withNotes(
 		compared,
 		compared.changes?.length ? [] : [t('Nothing that Quorum compares has changed since {0}.', path)],
@@ -104,65 +111,63 @@ function* comparing(earlier: readonly StateGroup[], present: readonly StateGroup
 async function compareWithKept<Judged extends WithState>(
 	run: Judged,
 	failures: readonly Failure[],
-	{ loaded = new Map() }: StateOptions,
-	sources: readonly LeadSource[],
-	onProblem: (text: string) => void,
+	reader: StateReader,
 	signal: AbortSignal,
 ): Promise<Judged> {
-	const { summary, groups } = run.state;
-	const stored = (await listStates(summary.identity, onProblem).catch(orNone(onProblem))) ?? [];
-	const { states, lacked } = findStatesBefore(failures, stored, groups);
-	[...loaded.keys()].filter(path => !states.some(each => each.path === path)).forEach(path => loaded.delete(path));
-	const load = async (state: StoredState): Promise<readonly StateGroup[]> => {
-		const read = loaded.get(state.path) ?? (await readGroups(state, signal).catch(orNone(onProblem))) ?? [];
-		loaded.set(state.path, read);
-		return read;
-	};
+	const { summary, groups, sources } = run.state;
+	const stored = (await reader.list(summary.identity)).filter(each => groups.some(group => isEarlier(each, group)));
+	const working = findStatesBefore(failures, stored);
+	const [newest] = working;
+	const states = newest ? working : orderOfFailed(stored, summary.takenAt);
+	await yieldToEventLoop();
+	const fault = describeFault(run, newest ? listLacked(failures, newest.summary) : failures, sources);
 	const tried: Judged[] = [];
-	for (let round = 0; round < maxRounds; round++) {
+	for (let round = 0; round < (newest ? maxRounds : 1); round++) {
 		const earlier: StateGroup[] = [];
 		for (const group of groups) {
 			const state = states.filter(each => isEarlier(each, group))[round];
-			earlier.push(...(state ? await load(state) : []).filter(({ name }) => name === group.name));
+			earlier.push(...(state ? await reader.read(state, signal) : []).filter(({ name }) => name === group.name));
 		}
 		if (earlier.length === 0) {
 			continue;
 		}
-		const differences = await finish(comparing(earlier, groups), signal);
+		const differences = await inSlices(comparing(earlier, groups), signal);
 		const since = Math.min(...earlier.map(({ readAt }) => readAt));
-		const comparison = { differences, since, failures: lacked, isAsked: false };
-		const compared = await finish(addingChanges(run, sources, comparison), signal);
+		const comparison: Comparison = { differences, since, state: newest ? 'worked' : 'failed' };
+		const compared = await inSlices(addingChanges(run, fault, sources, comparison), signal);
 		if (compared.changes?.some(({ isGuess }) => isGuess)) {
 			return compared;
 		}
 		tried.push(compared);
 	}
-	return tried.find(({ changes }) => changes?.length) ?? tried[0] ?? run;
+	return (
+		tried.find(({ changes }) => changes?.length) ?? tried[0] ?? inSlices(addingChanges(run, fault, sources), signal)
+	);
 }
 
 function isEarlier({ summary }: StoredState, { name, readAt }: StateGroup): boolean {
 	return summary.groups.some(group => group.name === name && group.readAt < readAt);
 }
 
-/**
- * The states without the most urgent fault that any state lacks, newest first, and all failures that the first of them lacks. Real
- * clusters are never free of faults.
- */
-function findStatesBefore(
-	failures: readonly Failure[],
-	stored: readonly StoredState[],
-	groups: readonly StateGroup[],
-): { readonly states: readonly StoredState[]; readonly lacked: readonly Failure[] } {
-	const usable = stored
-		.filter(state => groups.some(group => isEarlier(state, group)))
-		.map(state => ({ state, seen: new Set(state.summary.signs) }));
+function listLacked(failures: readonly Failure[], { signs }: StateSummary): Failure[] {
+	const seen = new Set(signs);
+	return failures.filter(failure => !hasFault(seen, failure.signs));
+}
+
+/** The states without the most urgent fault that any state lacks, newest first. Real clusters are never free of faults. */
+function findStatesBefore(failures: readonly Failure[], stored: readonly StoredState[]): StoredState[] {
+	const states = stored.map(state => ({ state, seen: new Set(state.summary.signs) }));
 	for (const { signs } of failures) {
-		const without = usable.filter(({ seen }) => !hasFault(seen, signs));
-		const [newest] = without;
-		if (newest) {
-			const lacked = failures.filter(failure => !hasFault(newest.seen, failure.signs));
-			return { states: without.map(({ state }) => state), lacked };
+		const without = states.filter(({ seen }) => !hasFault(seen, signs));
+		if (without.length > 0) {
+			return without.map(({ state }) => state);
 		}
 	}
-	return { states: [], lacked: [] };
+	return [];
+}
+
+/** The oldest of the recent states is first, so that a second diagnosis shows the same changes. */
+function orderOfFailed(newestFirst: readonly StoredState[], now: number): StoredState[] {
+	const isRecent = ({ summary }: StoredState): boolean => now - summary.takenAt <= recentMs;
+	return [...newestFirst.filter(isRecent).reverse(), ...newestFirst.filter(state => !isRecent(state))];
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { t } from '../../base/localize.ts';
-import { isMasked } from '../../base/masks.ts';
+import { isMasked, showMasksAsHidden } from '../../base/masks.ts';
 import { isObject } from '../../base/shapes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { YamlPath } from '../../model/finding.ts';
@@ -14,6 +14,11 @@ export interface FieldDifference {
 	readonly label: string;
 	readonly before: Json | undefined;
 	readonly after: Json | undefined;
+}
+
+/** With its words, such as "port 80 → 81". */
+export interface DescribedField extends FieldChange {
+	readonly text: string;
 }
 
 const maxValueLength = 120;
@@ -37,9 +42,18 @@ export function listFieldDifferences(
 	if (haveSameItems(itemsOf(before), itemsOf(after))) {
 		return itemsOf(after).flatMap((item, index) => below(index, `${label}[${textOf(item, 'name') ?? index}]`));
 	}
-	// A recording hides more than a kept state does.
-	const isUnknown = before !== undefined && after !== undefined && [before, after].some(isHidden);
-	return isUnknown ? [] : [{ path, label, before, after }];
+	return mayBeEqual(before, after) ? [] : [{ path, label, before, after }];
+}
+
+/** A recording hides more than a kept state or a bundle does, also in the items of a list. */
+function mayBeEqual(a: Json | undefined, b: Json | undefined): boolean {
+	if (a === undefined || b === undefined) {
+		return a === b;
+	}
+	if (typeof a !== 'object' || typeof b !== 'object') {
+		return a === b || isHidden(a) || isHidden(b);
+	}
+	return Object.keys({ ...a, ...b }).every(key => mayBeEqual(fieldOf(a, key), fieldOf(b, key)));
 }
 
 /** A snapshot has empty values for fields that an API server leaves out. */
@@ -58,24 +72,46 @@ function haveSameItems(before: readonly Json[], after: readonly Json[]): boolean
 }
 
 /** Of two lists or texts, only the items or lines that the other one lacks. */
-export function toFieldChange({ label, before, after }: Omit<FieldDifference, 'path'>): FieldChange {
+export function toFieldChange({ label, before, after }: Omit<FieldDifference, 'path'>): DescribedField {
 	const [old, present] = [splitValue(before), splitValue(after)];
-	const isLong = old.length > 3 || present.length > 3 || [...old, ...present].some(part => part.length > 40);
-	const lacking = [old.filter(part => !present.includes(part)), present.filter(part => !old.includes(part))] as const;
+	const isLong = old.length > 3 || present.length > 3 || [...old, ...present].some(part => showValue(part).length > 40);
+	const lacking = [listLacking(old, present), listLacking(present, old)] as const;
 	const [left, right] = isLong && lacking.some(({ length }) => length > 0) ? lacking : [old, present];
-	const show = (parts: readonly string[]): string => wholeMessage(parts.join(', '), maxValueLength);
-	return {
+	const show = (parts: readonly Json[]): string => wholeMessage(parts.map(showValue).join(', '), maxValueLength);
+	const change = {
 		field: label,
 		...(left.length > 0 && { before: show(left) }),
 		...(right.length > 0 && { after: show(right) }),
 	};
+	return { ...change, text: describeField(change, [before, after].some(hasParts)) };
 }
 
-function splitValue(value: Json | undefined): string[] {
-	if (typeof value === 'string' && value.includes('\n')) {
-		return value.split('\n').flatMap(line => (line.trim() === '' ? [] : showValue(line.trim())));
+function hasParts(value: Json | undefined): boolean {
+	return Array.isArray(value) || (typeof value === 'string' && value.includes('\n'));
+}
+
+function describeField({ field, before, after }: FieldChange, isList: boolean): string {
+	if (after === undefined) {
+		return isList ? t('removed {0} from {1}', before ?? '', field) : t('removed {0} (was {1})', field, before ?? '');
 	}
-	return value === undefined ? [] : Array.isArray(value) ? value.map(showValue) : [showValue(value)];
+	if (before === undefined) {
+		return isList ? t('added {0} to {1}', after, field) : t('set {0} to {1}', field, after);
+	}
+	return `${field} ${before} → ${after}`;
+}
+
+/** The order of the keys in an item does not count, because each source has its own. */
+export function listLacking(items: readonly Json[], others: readonly Json[]): Json[] {
+	const isOther = (item: Json): boolean =>
+		typeof item === 'object' ? others.some(other => isDeepStrictEqual(item, other)) : others.includes(item);
+	return items.filter(item => !isOther(item));
+}
+
+function splitValue(value: Json | undefined): readonly Json[] {
+	if (typeof value === 'string' && value.includes('\n')) {
+		return value.split('\n').flatMap(line => line.trim() || []);
+	}
+	return value === undefined ? [] : Array.isArray(value) ? value : [value];
 }
 
 function showValue(value: Json): string {
@@ -86,5 +122,5 @@ function showValue(value: Json): string {
 		const entries = jsonEntriesOf(value).map(([key, each]) => `${key}: ${showValue(each)}`);
 		return `{${entries.join(', ')}}`;
 	}
-	return value === '' ? '""' : String(value).replace(/\(removed(?: \d+)?\)|__removed__/g, () => t('(hidden)'));
+	return value === '' ? '""' : showMasksAsHidden(String(value));
 }

@@ -1,6 +1,7 @@
+import { isOwnAddress } from '../../base/hosts.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
-import type { StateIdentity } from '../../model/states/kept-state.ts';
+import type { StateGroup, StateIdentity } from '../../model/states/kept-state.ts';
 
 export function identifyCluster(facts: Partial<Facts>): StateIdentity {
 	const {
@@ -35,16 +36,21 @@ export function identifyCluster(facts: Partial<Facts>): StateIdentity {
 /** A node can have an address for each Service. */
 const maxPlaces = 200;
 
-function isOwnAddress(address: string): boolean {
-	return !/^(?:127\.|::1$|fe80:)/.test(address);
-}
-
 /** Whether two states are known to be of different clusters. */
 export function areOtherClusters(a: StateIdentity, b: StateIdentity): boolean {
 	if (a.uid !== undefined && b.uid !== undefined) {
 		return a.uid !== b.uid;
 	}
 	return a.authorities.length > 0 && b.authorities.length > 0 && !share(a.authorities, b.authorities);
+}
+
+/** Each cluster has this Service from its start. It tells clusters apart if a bundle lacks the namespaces and the CA. */
+export function haveOtherApiService(...both: readonly (readonly StateGroup[])[]): boolean {
+	const [a, b] = both.map(groups => {
+		const services = groups.find(({ name }) => name === 'services');
+		return services?.items.find(({ name }) => name === 'Service/default/kubernetes')?.uid;
+	});
+	return a !== undefined && b !== undefined && a !== b;
 }
 
 /** Without the UID, a CA alone is not enough, because several clusters can have the same. */

@@ -1,12 +1,6 @@
 import type { FoundChange } from './change-words.ts';
-import { closenesses, type Closeness } from './state-source.ts';
-
-/** What a change has to do with the failures. */
-export interface Relation {
-	readonly closeness: Closeness;
-	/** The report of one of them names it. */
-	readonly isNamed: boolean;
-}
+import type { PresentFault, Relation } from './present-fault.ts';
+import { closenesses } from './state-source.ts';
 
 export interface RankedChange extends FoundChange, Relation {
 	/** What fails depends on it, it is no daily routine, and it can have come first. */
@@ -20,17 +14,19 @@ const closeMs = 300_000;
 
 /**
  * The most suspect first: by whether what fails depends on it or names it, then by the time before the first symptom. Among changes
- * shortly before it, the closest dependency wins. `symptomAt` is undefined if no symptom has a time.
+ * shortly before it, the closest dependency wins.
  */
-export function rankChanges(
+export function* rankingChanges(
 	changes: readonly FoundChange[],
-	relate: (change: FoundChange) => Relation,
-	symptomAt: number | undefined,
+	fault: PresentFault,
 	now: number,
-): RankedChange[] {
-	const ranked = changes.map(change => {
+): Generator<void, RankedChange[]> {
+	const ranked: { readonly change: RankedChange; readonly rank: readonly number[] }[] = [];
+	for (const change of changes) {
+		const symptomAt = fault.findSymptomTime();
+		yield;
 		const { at, difference, isRoutine } = change;
-		const { closeness, isNamed } = relate(change);
+		const { closeness, isNamed } = fault.relate(change);
 		// A symptom that the earlier state should have had is one of another fault.
 		const isDated = symptomAt !== undefined && symptomAt > difference.since;
 		const gapMs = at === undefined ? 0 : (isDated ? symptomAt : now) + roundingMs - at;
@@ -49,8 +45,9 @@ export function rankChanges(
 			-closenesses.indexOf(closeness),
 			Math.abs(gapMs),
 		];
-		return { change: { ...change, closeness, isNamed, isSuspect }, rank };
-	});
+		ranked.push({ change: { ...change, closeness, isNamed, isSuspect }, rank });
+	}
+	yield;
 	ranked.sort((a, b) => a.rank.map((value, index) => value - (b.rank[index] ?? 0)).find(Boolean) ?? 0);
 	return ranked.map(({ change }) => change);
 }

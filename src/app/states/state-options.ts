@@ -1,5 +1,6 @@
-import type { ClusterSettings, StateGroup } from '../../model/states/kept-state.ts';
+import type { ClusterSettings } from '../../model/states/kept-state.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
+import type { StateReader } from './state-reader.ts';
 import type { ReadAt } from './state-source.ts';
 
 /** An earlier state from a file that the user has named. */
@@ -13,8 +14,8 @@ export interface StateOptions {
 	/** Without a baseline, compare with the states that are stored on this machine. */
 	readonly usesKept: boolean;
 	readonly readAt?: ReadAt;
-	/** The items of stored states by their paths. A caller that judges again and again keeps it, so that they are read once. */
-	readonly loaded?: Map<string, readonly StateGroup[]>;
+	/** A caller that judges again and again keeps it, so that the stored states are read once. */
+	readonly reader?: StateReader;
 }
 
 /** A state with the sources that can say what a difference in it means. */

@@ -1,9 +1,9 @@
 import type { FactName, Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Layer } from '../../model/layer.ts';
-import type { FieldChange } from '../../model/shapes/lead-shape.ts';
 import type { StateGroup, StateItem } from '../../model/states/kept-state.ts';
 import type { PutBack } from '../../model/states/suspect-change.ts';
+import type { DescribedField } from './field-differences.ts';
 
 /** What members, hosts or an API server show of the things that people set, and what a difference in them means. */
 export interface StateSource {
@@ -44,7 +44,9 @@ export interface Difference {
 export interface Described {
 	/** Such as "Service kube-system/kube-dns". */
 	readonly subject: string;
-	readonly fields: readonly FieldChange[];
+	readonly fields: readonly DescribedField[];
+	/** What happened, if the subject with its fields would not say it. `hosts` names those that have the change. */
+	readonly toClauses?: ((hosts: string) => readonly string[]) | undefined;
 	/** Clusters have such changes every day: scaling, restarts, new applications, renewed certificates. */
 	readonly isRoutine: boolean;
 }

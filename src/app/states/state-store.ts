@@ -101,13 +101,22 @@ export function orNone(onProblem: OnUnreadable): (error: unknown) => undefined {
 }
 
 /** Throws `ExpectedError` if the file is gone or damaged. */
-export async function readGroups({ path }: StoredState, signal: AbortSignal): Promise<StateGroup[]> {
+export async function readGroups({ path, summary }: StoredState, signal: AbortSignal): Promise<StateGroup[]> {
 	const file = `${path}.jsonl.gz`;
 	const { bytes } = await readWithLimits(file, { maxBytes: maxStateBytes });
 	const lines = await promisify(gunzip)(bytes, { maxOutputLength: maxUnpackedBytes }).catch(() => {
-		throw new ExpectedError(unreadableInWords(file, { problem: t('It is truncated or damaged.') }));
+		throw createDamage(file);
 	});
-	return finish(parsingGroups(lines, file), signal, 1);
+	const groups = await finish(parsingGroups(lines, file), signal, 1);
+	// A file that ends between two groups is valid gzip.
+	if (!summary.groups.every(({ name }) => groups.some(group => group.name === name))) {
+		throw createDamage(file);
+	}
+	return groups;
+}
+
+function createDamage(file: string): ExpectedError {
+	return new ExpectedError(unreadableInWords(file, { problem: t('It is truncated or damaged.') }));
 }
 
 function* parsingGroups(lines: Buffer, file: string): Generator<void, StateGroup[]> {
@@ -121,30 +130,61 @@ function* parsingGroups(lines: Buffer, file: string): Generator<void, StateGroup
 	);
 }
 
-function* printingGroups(groups: readonly StateGroup[]): Generator<void, Buffer> {
+function* printingGroup(group: StateGroup): Generator<void, Buffer> {
 	const lines: Buffer[] = [];
-	for (const group of groups) {
-		for (let start = 0; start === 0 || start < group.items.length; start += itemsPerLine) {
-			const part = { ...group, items: group.items.slice(start, start + itemsPerLine) };
-			lines.push(Buffer.from(`${JSON.stringify(withVersion(stateGroupFormat, part))}\n`));
-			yield;
-		}
+	for (let start = 0; start === 0 || start < group.items.length; start += itemsPerLine) {
+		const part = { ...group, items: group.items.slice(start, start + itemsPerLine) };
+		lines.push(Buffer.from(`${JSON.stringify(withVersion(stateGroupFormat, part))}\n`));
+		yield;
 	}
 	return Buffer.concat(lines);
 }
 
-/** Stores a state, and deletes those that are no longer needed. One that cannot be read stays. Throws `ExpectedError`. */
-export async function keepState({ summary, groups }: ClusterSettings, signal: AbortSignal): Promise<void> {
-	if (groups.length === 0) {
-		return;
+/** The packed groups by their names, without the largest ones that do not fit. gzip reads them as one file. */
+async function packGroups(
+	groups: readonly StateGroup[],
+	maxBytes: number,
+	signal: AbortSignal,
+): Promise<Map<string, Buffer>> {
+	const parts = [];
+	for (const group of groups) {
+		const lines = await finish(printingGroup(group), signal, 1);
+		parts.push({ name: group.name, unpackedBytes: lines.length, packed: await promisify(gzip)(lines) });
 	}
+	let [bytes, unpackedBytes] = [0, 0];
+	const fitting = parts
+		.toSorted((a, b) => a.packed.length - b.packed.length)
+		.filter(part => {
+			bytes += part.packed.length;
+			unpackedBytes += part.unpackedBytes;
+			return bytes <= maxBytes && unpackedBytes <= maxUnpackedBytes;
+		});
+	return new Map(parts.filter(part => fitting.includes(part)).map(({ name, packed }) => [name, packed]));
+}
+
+function printSummary(summary: StateSummary): string {
+	return `${JSON.stringify(withVersion(stateSummaryFormat, summary))}\n`;
+}
+
+/** Stores as much of a state as fits. Returns the names of the groups that did not. Throws `ExpectedError`. */
+export async function keepState({ summary, groups }: ClusterSettings, signal: AbortSignal): Promise<string[]> {
+	const packed = await packGroups(groups, maxStateBytes - Buffer.byteLength(printSummary(summary)), signal);
+	if (packed.size > 0) {
+		const kept = { ...summary, groups: summary.groups.filter(({ name }) => packed.has(name)) };
+		await writeState(kept, Buffer.concat([...packed.values()]));
+	}
+	return groups.map(({ name }) => name).filter(name => !packed.has(name));
+}
+
+/** Also deletes the states that are no longer needed. One that cannot be read stays. */
+async function writeState(summary: StateSummary, items: Buffer): Promise<void> {
 	const others = await listStates(summary.identity, () => undefined);
 	const folder = others[0] ? join(others[0].path, '..') : join(stateFolder(), 'states', nameFolder(summary.identity));
 	const time = new Date(summary.takenAt).toISOString().replaceAll(':', '');
 	const path = join(folder, `${time}-${randomBytes(3).toString('hex')}`);
 	// The summary is last, so that a reader finds no state without its items.
-	await writeOwnFile(`${path}.jsonl.gz`, await promisify(gzip)(await finish(printingGroups(groups), signal, 1)));
-	await writeOwnFile(`${path}.json`, `${JSON.stringify(withVersion(stateSummaryFormat, summary))}\n`);
+	await writeOwnFile(`${path}.jsonl.gz`, items);
+	await writeOwnFile(`${path}.json`, printSummary(summary));
 	await writing(folder, async () => {
 		await removeUnneeded([{ path, summary }, ...others], summary.takenAt);
 		await removeAbandoned(folder);

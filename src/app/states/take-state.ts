@@ -1,5 +1,4 @@
-import { explain } from '../../engine/explain.ts';
-import { listSigns } from '../../engine/failures.ts';
+import { joinSigns, type Failure } from '../../engine/failures.ts';
 import type { StateGroup } from '../../model/states/kept-state.ts';
 import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
@@ -10,6 +9,7 @@ import type { ReadAt } from './state-source.ts';
 /** The state that a run shows. By default, all its facts are from its start. */
 export function* takingState(
 	{ collected: { facts }, report }: Run,
+	failures: readonly Failure[],
 	sources: readonly LeadSource[],
 	readAt: ReadAt = () => report.takenAt,
 ): Generator<void, TakenState> {
@@ -20,7 +20,7 @@ export function* takingState(
 	const summary = {
 		takenAt: report.takenAt,
 		identity: identifyCluster(facts),
-		signs: listSigns(explain(report)),
+		signs: joinSigns(failures),
 		groups: groups.map(({ name, readAt }) => ({ name, readAt })),
 	};
 	return { summary, groups, sources };

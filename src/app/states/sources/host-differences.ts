@@ -4,11 +4,16 @@ import { changeBetween } from '../../../config/editor/line-change.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
 import { readFileSettings } from '../../../host/changes/settings/read-settings.ts';
 import type { Facts } from '../../../model/facts.ts';
-import type { FieldChange } from '../../../model/shapes/lead-shape.ts';
 import type { StateItem } from '../../../model/states/kept-state.ts';
-import { listFieldDifferences, toFieldChange } from '../field-differences.ts';
+import {
+	listFieldDifferences,
+	toFieldChange,
+	type DescribedField,
+	type FieldDifference,
+} from '../field-differences.ts';
 import type { Described, Difference } from '../state-source.ts';
 import { listUsers } from './host-items.ts';
+import { describeMachineField } from './machine-words.ts';
 
 function nameItem({ name }: StateItem): string {
 	const names: Readonly<Record<string, string>> = {
@@ -29,7 +34,7 @@ function readSettings({ name, text = '', components = [] }: StateItem): Map<stri
 }
 
 /** The settings that differ, or else the lines, as in a file that is no longer valid. */
-export function listFileFields(before: StateItem, after: StateItem): FieldChange[] {
+export function listFileFields(before: StateItem, after: StateItem): DescribedField[] {
 	if (before.text === undefined || after.text === undefined || before.text === after.text) {
 		return [];
 	}
@@ -47,6 +52,18 @@ export function listFileFields(before: StateItem, after: StateItem): FieldChange
 	const [was, is] = [removed, added].map(lines => `${lines.join('\n')}\n`);
 	const field = toFieldChange({ label: t('line {0}', start + 1), before: was, after: is });
 	return field.before === field.after ? [] : [field];
+}
+
+/** Two fields of an item are findings about its file, and no settings. */
+function describeContent(difference: FieldDifference): DescribedField {
+	const field = toFieldChange(difference);
+	const texts: Readonly<Record<string, string>> = {
+		'isEmpty true': t('the file is now empty'),
+		'isEmpty undefined': t('the file is no longer empty'),
+		'matchesKey true': t('the certificate now matches its key'),
+		'matchesKey false': t('the certificate no longer matches its key'),
+	};
+	return { ...field, text: texts[`${field.field} ${field.after}`] ?? field.text };
 }
 
 export function describeOnHost(difference: Difference, { hosts = [] }: Partial<Facts>): Described | undefined {
@@ -69,10 +86,12 @@ export function describeOnHost(difference: Difference, { hosts = [] }: Partial<F
 	);
 	// Beside another difference of a certificate, its new date only distracts.
 	const telling = ofContent.filter(({ label }) => label !== 'notAfter' || ofContent.length === 1);
-	const fields = [...listFileFields(before, after), ...telling.map(toFieldChange)];
+	const fields = [...listFileFields(before, after), ...telling.map(describeContent)];
 	if (fields.length > 0) {
 		const isRenewal = ofContent.every(each => each.label === 'notAfter' && String(each.after) > String(each.before));
-		return { subject, fields, isRoutine: isRenewal && item.text === undefined };
+		const toClauses = (where: string): string[] =>
+			telling.flatMap(each => describeMachineField(item.name, each, where));
+		return { subject, fields, toClauses, isRoutine: isRenewal && item.text === undefined };
 	}
 	const isWritten = before.generation !== undefined && (after.generation ?? 0) > before.generation;
 	// A new comment explains the write. Otherwise, a hidden value can have changed.

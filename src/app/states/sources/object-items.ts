@@ -19,6 +19,7 @@ import {
 	type Listing,
 } from '../../../model/kubernetes.ts';
 import type { StateGroup, StateItem } from '../../../model/states/kept-state.ts';
+import { digestOf } from '../compare-groups.ts';
 import type { ReadAt } from '../state-source.ts';
 
 /** What people set. Pods, ReplicaSets, Jobs and EndpointSlices count only through their owners. */
@@ -100,7 +101,10 @@ function* readItems(name: ResourceName, { objects }: Listing): Generator<void, r
 	const items: StateItem[] = [];
 	for (const object of objects) {
 		if (!(kind !== undefined && isRewrittenOften(object)) && !isLeftOut(object, name)) {
-			items.push(toObjectItem(object, kind));
+			const item = toObjectItem(object, kind);
+			// The timeline compares items without a pause, so their digests are made here.
+			digestOf(item);
+			items.push(item);
 		}
 		yield;
 	}

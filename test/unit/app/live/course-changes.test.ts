@@ -31,13 +31,21 @@ describe('The timeline of a watched cluster', () => {
 		assert.deepEqual(watcher.course.resolved, []);
 	});
 
+	it('names the workload of a problem', () => {
+		const problems = watch(runOf('objects/quota')).timeline.filter(entry => entry.startsWith('fault: '));
+		assert.match(
+			problems.join('\n'),
+			/^fault: 2 Deployments in namespace shop cannot create pods because the ResourceQuota/m,
+		);
+	});
+
 	it('is in the exported incident, oldest first, with the causes', () => {
 		const { course, run } = watch(runOf('servers/dns-service-before'), runOf(broken)).wait(6000);
 		const text = toIncident({ name: 'prod_<b>', report: run.report, course }, '1');
 		assert.match(text, /^# Incident in prod\\_&lt;b&gt;\n/);
 		assert.match(
 			text,
-			/## Timeline[^]*\| 2027-[^\n]*clusterIP 10[^]*Problem:\*\* clusterDNS[^]*Pods get a wrong address/,
+			/## Timeline[^]*\| 2027-[^\n]*clusterIP 10[^]*Problem:\*\* New pods[^]*Pods get a wrong address/,
 		);
 	});
 });

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { judgeAsked } from '../../../../src/app/judge.ts';
-import { keepStateOf } from '../../../../src/app/states/earlier-state.ts';
+import { keepStateOf } from '../../../../src/app/states/keep-state.ts';
 import { listStates, readGroups } from '../../../../src/app/states/state-store.ts';
 import { withoutSecretsIn } from '../../../../src/base/secrets.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';

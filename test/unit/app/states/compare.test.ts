@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { Ajv } from 'ajv';
 import { decideVerdict } from '../../../../src/engine/verdict.ts';
 import { listGuesses } from '../../../../src/model/states/suspect-change.ts';
+import { readSavedStates } from '../../../cluster/saved/saved-states.ts';
 import { compareRuns, listChanges, objectIn, runOf } from '../../../support/compared-runs.ts';
 import { readRecording } from '../../../support/recordings.ts';
 import { runInProcess } from '../../../support/run-in-process.ts';
+import { writeBundle } from '../../../support/saved-bundle.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
 const [healthy, broken] = ['servers/dns-service-before', 'servers/dns-service-created-again'];
@@ -57,6 +60,59 @@ describe('quorum diagnose --baseline', () => {
 			assert.equal(code, 2);
 			assert.ok(stderr.includes(name), stderr);
 		}
+	});
+
+	it('calls a recording that was cut off damaged', async () => {
+		const text = readRecording(healthy);
+		for (const [name, bytes] of [
+			['cut.json', text.slice(0, 5000)],
+			['cut-early.json', text.slice(0, 12)],
+			['cut.json.gz', gzipSync(text).subarray(0, 20_000)],
+		]) {
+			writeFileSync(join(folder, name), bytes);
+			const { code, stderr } = await diagnose('now.json', name);
+			assert.equal(code, 2);
+			assert.match(stderr, /truncated|damaged/, name);
+		}
+	});
+
+	it('reads a recording whose keys a tool has sorted', async () => {
+		const sorted = Object.entries(JSON.parse(readRecording(healthy))).sort(([a], [b]) => a.localeCompare(b));
+		writeFileSync(join(folder, 'sorted.json'), JSON.stringify(Object.fromEntries(sorted), undefined, 2));
+		assert.match((await diagnose('now.json', 'sorted.json')).stdout, /clusterIP 10\.96\.0\.10 →/);
+	});
+});
+
+describe('quorum diagnose --baseline with saved output of kubectl', () => {
+	let folder;
+	before(() => {
+		const { applications, unit, 'kubelet-stopped': other } = readSavedStates();
+		const files = Object.entries(applications).filter(([name]) => !name.endsWith('.log') && !name.endsWith('.txt'));
+		folder = writeBundle({
+			...Object.fromEntries(files),
+			'later.json': unit['recording.json'],
+			'other.json': other['recording.json'],
+		});
+	});
+	after(() => removeTempDir(folder));
+	const diagnose = async (now: string, earlier: string) =>
+		JSON.parse(
+			(await runInProcess(['diagnose', '--replay', now, '--baseline', earlier, '--format=json'], folder)).stdout,
+		);
+
+	for (const earlier of ['dump', 'objects.yaml']) {
+		it(`shows what differs from ${earlier}, but not its other order of keys or what a recording hides`, async () => {
+			const changes = listChanges(await diagnose('later.json', earlier)).join('\n');
+			assert.match(changes, /^Node cp1, removed \{[^{]*team[^{]*\} from taints$/m);
+			assert.doesNotMatch(changes, /hidden/);
+		});
+	}
+
+	it('sees that a dump without namespaces is from another cluster', async () => {
+		assert.match(
+			(await diagnose('other.json', 'dump')).notes.join(),
+			/dump was not compared, because it is from another/,
+		);
 	});
 });
 

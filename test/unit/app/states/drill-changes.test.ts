@@ -25,7 +25,7 @@ describe('Among the changes of a working day', () => {
 
 	it('a flag whose JSON has lost its quotes is one setting, and its fix is the earlier file', async () => {
 		const { before, run } = await compare('etcd-701-003');
-		assert.match(listChanges(run.report)[0], /on etcd-2, --log-rotation-config-json added: \{…\}$/);
+		assert.match(listChanges(run.report)[0], /on etcd-2, set --log-rotation-config-json to \{…\}$/);
 		const [fix] = findChanges(run.report.causes.flatMap(({ steps }) => steps));
 		for (const change of [fix, ...listGuesses(run)[0].putBack.changes]) {
 			assert.equal(applyFileChange(change, textOf(run, change)), textOf(before, change));

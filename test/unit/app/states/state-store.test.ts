@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { keepStateOf } from '../../../../src/app/states/earlier-state.ts';
+import { mock } from 'node:test';
+import { judgeWithoutSecrets } from '../../../../src/app/judge.ts';
+import { holdDiagnosis } from '../../../../src/app/live/held-facts.ts';
+import { judgeHeld } from '../../../../src/app/live/judge-current.ts';
+import { objectStates } from '../../../../src/app/states/sources/objects.ts';
+import { defaultSettings } from '../../../../src/engine/check.ts';
+import { keepStateOf } from '../../../../src/app/states/keep-state.ts';
 import { areSameCluster } from '../../../../src/app/states/identity.ts';
 import { chooseKeptStates, maxStateBytes } from '../../../../src/app/states/retention.ts';
 import { listStates, readGroups } from '../../../../src/app/states/state-store.ts';
-import { compareWithKept, listChanges, runOf } from '../../../support/compared-runs.ts';
+import { compareWithKept, listChanges, objectIn, runOf } from '../../../support/compared-runs.ts';
 import { emptyState } from '../../../support/own-state.ts';
 
 const { signal } = new AbortController();
@@ -70,7 +77,76 @@ describe('The kept states of a cluster', () => {
 		assert.deepEqual((await keepStateOf(healthy, signal)).report, healthy.report);
 		const { report } = await keepStateOf(await compareWithKept(broken), signal);
 		assert.deepEqual(report.causes, broken.report.causes);
-		assert.match(report.notes.join(), /keeps no states/);
+		assert.match(report.notes.join(), /cannot store the state/);
+	});
+
+	it('lack only the groups that exceed the limit, and the report names them @ci', async () => {
+		const items = Array.from({ length: 210 }, (_, index) => ({
+			name: String(index),
+			text: randomBytes(100_000).toString('base64'),
+		}));
+		const groups = healthy.state.groups.map(group => (group.name === 'deployments' ? { ...group, items } : group));
+		const { report } = await keepStateOf({ ...healthy, state: { ...healthy.state, groups } }, signal);
+		assert.match(report.notes.at(-1), /exceeds 20 MB, so Quorum keeps it without deployments,/);
+		const compared = await compareWithKept(broken);
+		assert.match(listChanges(compared.report)[0], /clusterIP 10\.96\.0\.10 →/);
+		assert.deepEqual(compared.report.notes, broken.report.notes);
+	});
+
+	describe('that all have the present fault', () => {
+		const withOtherPort = facts => (objectIn(facts.services, 'web').spec.ports[0].port = 81);
+		const keepBroken = (ageMs: number, edit?) =>
+			keepStateOf(later(runOf('servers/dns-service-created-again', edit), -ageMs), signal);
+
+		it('show a later change with a note, and offer no way back to them', async () => {
+			await keepBroken(30 * minuteMs, withOtherPort);
+			await keepBroken(minuteMs);
+			const { report, changes } = await compareWithKept(broken);
+			assert.equal(listChanges(report).at(-1), 'Service shop/web, ports[0].port 81 → 80');
+			assert.match(report.notes.at(-1), /^Most symptoms were already there at /);
+			assert.deepEqual(
+				changes.map(({ isGuess, putBack }) => [isGuess, putBack]),
+				[[false, undefined]],
+			);
+		});
+
+		it('leave the report as it is after daily routine', async () => {
+			await keepBroken(minuteMs, facts => {
+				const web = objectIn(facts.deployments, 'web');
+				[web.metadata.generation, web.spec.replicas] = [99, 7];
+			});
+			assert.deepEqual((await compareWithKept(broken)).report, broken.report);
+		});
+	});
+
+	it('are searched with one look at the rollouts, however many are tried', async () => {
+		// Neither state has the fault or shows a change, so both are tried.
+		const innocent = { ...broken, state: { ...broken.state, summary: { ...broken.state.summary, signs: [] } } };
+		for (const ageMs of [2 * hourMs, minuteMs]) await keepStateOf(later(innocent, -ageMs), signal);
+		assert.equal(listFiles('*.json').length, 2);
+		const spy = mock.method(objectStates, 'listRevisions');
+		try {
+			const options = { settings: defaultSettings, only: [], states: { usesKept: true } };
+			await judgeWithoutSecrets(broken.collected, { name: 'prod' }, options, broken.report.takenAt, signal);
+			assert.equal(spy.mock.callCount(), 1);
+		} finally {
+			spy.mock.restore();
+		}
+	});
+
+	it('are read once by the live view, until it stores the next one', async () => {
+		await keepStateOf(healthy, signal);
+		const about = { name: 'prod', skipVerify: false, settings: defaultSettings, keepsStates: true };
+		const held = holdDiagnosis(broken);
+		const judge = (before, now: number) => judgeHeld(held, { diagnosis: undefined, before }, { about, now, signal });
+		const stored = { held, report: broken.report, kept: { at: held.at, omitted: [] } };
+		const first = await judge(stored, held.at);
+		listFiles('*').forEach(file => rmSync(file));
+		const second = await judge(first.judgment, held.at + minuteMs);
+		assert.match(listChanges(second.run.report)[0], /clusterIP 10\.96\.0\.10 →/);
+		const storing = await judge(second.judgment, held.at + 6 * minuteMs);
+		assert.equal(listFiles('*.json').length, 1);
+		assert.deepEqual((await judge(storing.judgment, held.at + 7 * minuteMs)).run.changes, []);
 	});
 });
 
