@@ -479,6 +479,7 @@ export type CheckId =
 	| 'kubernetes/kube-proxy-skew'
 	| 'kubernetes/kubeadm-file-differs'
 	| 'kubernetes/kubeadm-role-missing'
+	| 'kubernetes/kubeadm-setting-not-running'
 	| 'kubernetes/kubelet-access-denied'
 	| 'kubernetes/kubelet-anonymous-access'
 	| 'kubernetes/kubelet-authorization-off'

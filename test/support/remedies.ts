@@ -26,7 +26,7 @@ const ranchers: readonly InstallationName[] = ['k3s', 'rke2', 'unknown'];
 
 /** What these find proves the installation. Cluster API is about other clusters, which kubeadm sets up. */
 const ofKubeadm =
-	/^cluster-api\/|^kubernetes\/(?:kubeadm-file-differs|kubeadm-role-missing|upgrade-undoes-setting|etcd-older-than-kubeadm|kubelet-access-denied)$|^host\/swap-on$/;
+	/^cluster-api\/|^kubernetes\/(?:kubeadm-file-differs|kubeadm-role-missing|kubeadm-setting-not-running|upgrade-undoes-setting|etcd-older-than-kubeadm|kubelet-access-denied)$|^host\/swap-on$/;
 const ofRancher = /^log\/kine-|\/sqlite-/;
 
 function scopeOfCheck(check: Check): readonly InstallationName[] {

@@ -25,6 +25,7 @@ import { listClusterFiles } from './cluster-files.ts';
 import { checkDefaults } from './defaults.ts';
 import { checkEtcd } from './etcd.ts';
 import { checkHealth } from './health.ts';
+import { checkPending } from './pending.ts';
 import { checkReleaseNotes } from './release-notes.ts';
 import { checkRemoved } from './removed.ts';
 import { checkUndone } from './undone.ts';
@@ -84,6 +85,7 @@ const steps = [
 	checkHealth,
 	checkVersions,
 	checkUndone,
+	checkPending,
 	checkAddOns,
 	checkRemoved,
 	checkReleaseNotes,

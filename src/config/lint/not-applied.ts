@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
 import type { Finding, Proposal, ShownChange } from '../../model/finding.ts';
+import { describeRollout } from '../../procedures/rollout-remedies.ts';
 import type { ManifestSet } from '../parse/index.ts';
 import type { Component } from '../schema/settings.ts';
 import { hasProposal } from './proposal-fix.ts';
@@ -57,9 +58,7 @@ function applyStep({ origin, root: { document } }: Component): string {
 		return t('Copy the manifest over the one in /etc/kubernetes/manifests on its node, which restarts the pod.');
 	}
 	if (origin === 'kubeadm' && !document.isPart) {
-		return t(
-			'Run `kubeadm init phase upload-config kubeadm --config FILE`, then `kubeadm upgrade node phase control-plane` on each control plane node.',
-		);
+		return describeRollout();
 	}
 	if (origin === 'kubeadm') {
 		return t(

@@ -3,6 +3,7 @@ import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
 import { entriesOf, fieldAt, rootOf, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
 import type { Component } from '../schema/components.ts';
+import { shapeAt, shapeOf } from '../schema/config-fields.ts';
 import { typeOfFlag } from '../schema/flags/kubernetes-flags.ts';
 import { readComponents } from '../schema/read-components.ts';
 import { valueOfField, type Setting as ComponentSetting } from '../schema/settings.ts';
@@ -39,6 +40,7 @@ export function describeComponents(config: ConfigDocument, document: ManifestDoc
 						...(version !== undefined && { version }),
 						settings,
 						...(mounts && { mounts }),
+						...(config.kind === 'kubelet/KubeletConfiguration' && { kubeletKeys: listKubeletKeys(root) }),
 						...(image && { image: rangeAt(document, image.path, 'value') }),
 						home,
 						...(program && { program }),
@@ -46,6 +48,13 @@ export function describeComponents(config: ConfigDocument, document: ManifestDoc
 				]
 			: [];
 	});
+}
+
+function listKubeletKeys(root: Site): string[] {
+	const shape = shapeOf(root.document.apiVersion, 'KubeletConfiguration');
+	return entriesOf(root)
+		.map(({ key }) => key)
+		.filter(key => shapeAt(shape, [key]) !== undefined);
 }
 
 /** A configuration file or a file of variables does not show whether etcd runs in a container. */

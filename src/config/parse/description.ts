@@ -36,6 +36,7 @@ export interface Description {
 	/** In file order; the last setting of a flag is used. */
 	readonly settings: readonly Setting[];
 	readonly mounts?: NonNullable<ComponentSpec['mounts']>;
+	readonly kubeletKeys?: readonly string[];
 	/** The setting that determines the version. */
 	readonly image?: Range;
 	/** The deepest existing key on the path of a new flag. */

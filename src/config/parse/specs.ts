@@ -8,7 +8,8 @@ export function specsOf(set: ManifestSet): ComponentSpec[] {
 	return set.files.flatMap(file => file.descriptions).map(specOf);
 }
 
-function specOf({ document, origin, component, memberName, version, settings, mounts }: Description): ComponentSpec {
+function specOf(description: Description): ComponentSpec {
+	const { document, origin, component, memberName, version, settings, mounts, kubeletKeys } = description;
 	return {
 		document,
 		component,
@@ -16,6 +17,7 @@ function specOf({ document, origin, component, memberName, version, settings, mo
 		...(version !== undefined && { version }),
 		...(isPartial(origin, settings) && { isPartial: true }),
 		...(mounts && { mounts }),
+		...(kubeletKeys && { kubeletKeys }),
 		flags: Object.fromEntries(
 			settings.flatMap(({ flag, value }) =>
 				value === undefined || isSecretName(flag) ? [] : [[flag, withoutKnownSecrets(value)]],

@@ -21,12 +21,17 @@ export const kubeletDefaults: ReadonlyMap<string, string> = new Map([
 const derived =
 	/^(?:authentication\.x509\.|clusterD\w+=|cgroupDriver=systemd$|resolvConf=\/run\/systemd\/resolve\/resolv\.conf$|logging\..*=0$)/;
 
+/** Whether kubeadm writes this value also if its configuration lacks the field. */
+export function isWrittenAnyway(name: string, value: string): boolean {
+	return value === '0s' || kubeletDefaults.get(name) === value || derived.test(`${name}=${value}`);
+}
+
 /** The values of a KubeletConfiguration by their paths, without the fields that can have a login. */
 export function readKubeletFields(root: Site): Record<string, string> {
 	return Object.fromEntries(listLeaves(root).map(site => [site.path.join('.'), readLeaf(site)]));
 }
 
-function listLeaves(root: Site): Site[] {
+export function listLeaves(root: Site): Site[] {
 	const ignored = new Set([...unknownFieldsOf(root)].map(({ site }) => site.node));
 	const below = (site: Site): Site[] =>
 		site.node.kind === 'map'
@@ -52,6 +57,7 @@ function readLeaf(site: Site): string {
 
 export interface LostField {
 	readonly name: string;
+	readonly value: string;
 	readonly site: Site;
 	readonly message: string;
 }
@@ -64,13 +70,13 @@ export function findLostFields(ofNode: Site, kept: Readonly<Record<string, strin
 		const wanted = kept[name] ?? kubeletDefaults.get(name);
 		const isKept =
 			wanted === undefined
-				? value === '0s' || derived.test(`${name}=${value}`)
+				? isWrittenAnyway(name, value)
 				: wanted === value || [wanted, value].some(isPlaceholder) || (goDuration(wanted) ?? NaN) === goDuration(value);
 		const message =
 			wanted === undefined || wanted === '0s'
 				? t('The next kubeadm upgrade removes {0} from {1}.', name, 'kubelet')
 				: t('The next kubeadm upgrade sets {0} of {1} to {2}.', name, 'kubelet', wanted);
-		return isKept ? [] : { name, site, message };
+		return isKept ? [] : { name, value, site, message };
 	});
 }
 

@@ -71,6 +71,7 @@ export { default as k3kClusterUnready } from './control-plane/k3k-cluster-unread
 export { default as kubeProxySkew } from './nodes/kube-proxy-skew.ts';
 export { default as kubeadmFileDiffers } from './control-plane/kubeadm-file-differs.ts';
 export { default as kubeadmRoleMissing } from './nodes/kubeadm-role-missing.ts';
+export { default as kubeadmSettingNotRunning } from './control-plane/kubeadm-setting-not-running.ts';
 export { default as kubeletAccessDenied } from './nodes/kubelet-access-denied.ts';
 export { default as kubeletAnonymousAccess } from './nodes/kubelet-anonymous-access.ts';
 export { default as kubeletAuthorizationOff } from './nodes/kubelet-authorization-off.ts';

@@ -115,6 +115,8 @@ export const componentSpec = v.object({
 	isPartial: v.exactOptional(flag),
 	/** For a file of etcd: where the paths in `flags` are on the host. Missing if the file does not show that. */
 	mounts: v.exactOptional(v.array(v.object({ path: text, hostPath: v.exactOptional(text) }))),
+	/** For a KubeletConfiguration: its known top-level fields, many of which have no flag. */
+	kubeletKeys: v.exactOptional(v.array(text)),
 });
 
 /** A certificate file in the workspace, and the flag that refers to it. */

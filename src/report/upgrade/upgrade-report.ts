@@ -2,7 +2,16 @@ import { t } from '../../base/localize.ts';
 import type { Finding } from '../../model/finding.ts';
 
 /** In the order in which to work through them. */
-export const upgradeStages = ['health', 'versions', 'undone', 'removed', 'etcd', 'defaults', 'backup'] as const;
+export const upgradeStages = [
+	'health',
+	'versions',
+	'undone',
+	'pending',
+	'removed',
+	'etcd',
+	'defaults',
+	'backup',
+] as const;
 
 export type UpgradeStage = (typeof upgradeStages)[number];
 
@@ -58,6 +67,7 @@ export function describeStage(stage: UpgradeStage): string {
 		health: t('State of the cluster'),
 		versions: t('Versions and nodes'),
 		undone: t('What the upgrade undoes'),
+		pending: t('What the upgrade turns on'),
 		removed: t('What the new release does not accept'),
 		etcd: 'etcd',
 		defaults: t('Defaults that change'),

@@ -102,7 +102,7 @@ const placed = (finding: Finding, files: Record<string, string>) =>
 	placeAnew([finding], setOf(files))[0] ?? assert.fail();
 
 describe('A proposal in each kind of file', () => {
-	const upload = /kubeadm init phase upload-config/;
+	const upload = /`quorum apply FILE --ssh HOST…`/;
 	const cases: [string, string, string, Finding[], RegExp][] = [
 		['static pod', 'etcd.yaml', pod('cp-1'), [quota, newChecks], /etc\/kubernetes\/manifests/],
 		['static pod of 3.5', 'etcd.yaml', pod('cp-1').replace('3.6.4', '3.5.21'), [oldChecks], /manifests/],

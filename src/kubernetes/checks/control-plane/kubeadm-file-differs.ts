@@ -1,22 +1,28 @@
 import { check } from '../../../engine/check.ts';
 import type { ComponentSpec } from '../../../model/facts.ts';
-import { goDuration } from '../../../base/formats/go-duration.ts';
 import type { KubeadmConfig } from '../../../model/kubernetes.ts';
 import { isMasked } from '../../../base/masks.ts';
 import { removed } from '../../../base/secrets.ts';
 import { t } from '../../../base/localize.ts';
+import { isEqualField, isFixedField, isVersionLabel } from '../../../config/kubeadm/changed-fields.ts';
 import { shapeAt, shapeOf } from '../../../config/schema/config-fields.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToRollOut } from '../../../procedures/rollout-remedies.ts';
 import { hasGap, isListedKubeadmValue } from '../../analysis/listed/listed-kubeadm-fields.ts';
+import { isOfClusterApi } from '../../analysis/upgrade/node-settings.ts';
 
 /** `kubeadm join` and `kubeadm upgrade` read the configuration from a ConfigMap, not from the file. */
 export default check({
 	id: 'kubernetes/kubeadm-file-differs',
 	title: 'kubeadm file differs from the kubeadm-config ConfigMap',
-	remedy:
-		'Decide which value is correct: kubeadm uses the ConfigMap at the next join or upgrade. If it is that of the file, upload the file with `kubeadm init phase upload-config kubeadm --config FILE`. Otherwise, update the file.',
+	remedy: composed(
+		'Decide which value is correct: kubeadm uses the ConfigMap at the next join or upgrade. If it is that of the ConfigMap, update the file. Otherwise, change the cluster.',
+		howToRollOut,
+	),
 	severity: 'info',
 	needs: ['kubeadmConfig', 'manifests'],
-	*run({ kubeadmConfig: { config }, manifests }) {
+	uses: ['nodes'],
+	*run({ kubeadmConfig: { config }, manifests, nodes }) {
 		const files = manifests.filter(({ component }) => component === 'kubeadm');
 		if (!config || files.length === 0) {
 			yield {
@@ -36,15 +42,34 @@ export default check({
 			};
 			return;
 		}
-		yield* differences(file, config);
+		const hasClusterApi = isOfClusterApi(nodes?.objects ?? []);
+		for (const { path, message } of differences(file, config)) {
+			const remedy = describeOtherRemedy(path, hasClusterApi);
+			yield { ...problemOf(message, file.document, path), ...(remedy !== undefined && { remedy }) };
+		}
 	},
 });
+
+/** For a difference that no rollout can apply. */
+function describeOtherRemedy(path: string, hasClusterApi: boolean): string | undefined {
+	if (hasClusterApi) {
+		return t('Cluster API writes this ConfigMap. Update the file, or make the change in the KubeadmControlPlane.');
+	}
+	if (path === 'kubernetesVersion' || path === 'etcd.local.imageTag') {
+		return t('Update the file, unless you are preparing an upgrade. A rollout does not change versions.');
+	}
+	return isFixedField(path)
+		? t(
+				'A rollout refuses to change this field. Update the file, or follow "Reconfiguring a kubeadm cluster" in the Kubernetes documentation.',
+			)
+		: undefined;
+}
 
 /** The only file, or those with the same cluster name and endpoint as the ConfigMap. */
 function fitting(files: readonly ComponentSpec[], { fields }: KubeadmConfig): readonly ComponentSpec[] {
 	const isSame = ({ flags }: ComponentSpec) =>
 		['clusterName', 'controlPlaneEndpoint'].every(
-			name => flags[name] === undefined || isEqual(name, flags[name], fields[name] ?? ''),
+			name => flags[name] === undefined || isEqualField(name, flags[name], fields[name] ?? ''),
 		);
 	return files.length === 1
 		? files
@@ -54,7 +79,7 @@ function fitting(files: readonly ComponentSpec[], { fields }: KubeadmConfig): re
 /** A recording does not say whether it omits fields such as `token-auth-file`, so their absence proves nothing. */
 const omittedInOldRecordings = /password|passphrase|token|secret|credential|discovery-proxy/i;
 
-function* differences({ document, flags }: ComponentSpec, config: KubeadmConfig) {
+function* differences({ flags }: ComponentSpec, config: KubeadmConfig) {
 	const shape = shapeOf(config.apiVersion, 'ClusterConfiguration');
 	for (const [path, inFile] of Object.entries(flags)) {
 		const running = config.fields[path];
@@ -65,15 +90,15 @@ function* differences({ document, flags }: ComponentSpec, config: KubeadmConfig)
 			isKnown &&
 			!mayBeOmitted &&
 			!isGap(inFile) &&
-			!isEqual(path, inFile, running) &&
+			!isEqualField(path, inFile, running) &&
 			isComparable(path, inFile, running)
 		) {
-			yield problemOf(describeDifference(path, inFile, running), document, path);
+			yield { path, message: describeDifference(path, inFile, running) };
 		}
 	}
 	for (const [path, running] of Object.entries(config.fields)) {
 		if (flags[path] === undefined && isOfUser(path)) {
-			yield problemOf(describeDifference(path, undefined, running), document, path);
+			yield { path, message: describeDifference(path, undefined, running) };
 		}
 	}
 }
@@ -116,18 +141,5 @@ function isOfUser(path: string): boolean {
 
 /** Values that kubeadm resolves, such as `stable-1`, and empty ones. */
 function isGap(value: string): boolean {
-	return hasGap(value) || /^(?:stable|latest|ci\/|release\/)/.test(value);
-}
-
-/** Compares values after kubeadm's normalization: `v` prefix, full durations, port of the API server. */
-function isEqual(path: string, inFile: string, running: string | undefined): boolean {
-	if (running === undefined || inFile === running) {
-		return inFile === running;
-	}
-	const duration = goDuration(inFile);
-	return (
-		(path === 'kubernetesVersion' && `v${inFile}` === running) ||
-		(path === 'controlPlaneEndpoint' && running.startsWith(`${inFile}:`)) ||
-		(duration !== undefined && duration === goDuration(running))
-	);
+	return hasGap(value) || isVersionLabel(value);
 }

@@ -1,15 +1,15 @@
 import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { rootOf } from '../../../config/analysis/config-tree.ts';
-import { parseFile } from '../../../config/parse/parse.ts';
+import { isUnsetValue } from '../../../config/kubeadm/kubelet-values.ts';
 import { describeKeeping } from '../../../config/upgrade/keep-settings.ts';
 import { describeKeepingField, findLostFields } from '../../../config/upgrade/kubelet-settings.ts';
 import { describeLoss } from '../../../config/upgrade/lost-settings.ts';
 import { isWrittenByKubeadm } from '../../../config/upgrade/own-configuration.ts';
 import { check } from '../../../engine/check.ts';
-import { componentIn, machinesOf, type Machine } from '../../../host/analysis/machine.ts';
+import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import type { Problem } from '../../../model/finding.ts';
-import { hostFileName } from '../../../model/host.ts';
+import { parseKubeletFiles } from '../../analysis/kubeadm/running-kubelets.ts';
 import { nodeNameOf } from '../../analysis/pods.ts';
 import { fieldAnchor } from '../../analysis/problem.ts';
 import { findPodLosses, isOfClusterApi, type PodLosses } from '../../analysis/upgrade/node-settings.ts';
@@ -69,13 +69,12 @@ function judgePod({ pod, settings }: PodLosses): OnNode[] {
 	}));
 }
 
+/** A field that is not set on the node cannot be undone. `kubeadm-setting-not-running` reports it. */
 function judgeKubelet(machine: Machine, kept: Readonly<Record<string, string>>): OnNode[] {
-	const runs = componentIn(machine.state, 'kubelet')?.health?.outcome === 'ok';
-	return machine.state.files
-		.filter(({ use }) => runs && use === 'kubelet-config')
-		.flatMap(({ path, text }) => parseFile({ path: hostFileName(machine, path), text }).configs)
+	return parseKubeletFiles(machine)
 		.filter(document => isWrittenByKubeadm(document) && document.errors.length === 0)
 		.flatMap(document => findLostFields(rootOf(document), kept))
+		.filter(({ name, value }) => !isUnsetValue(name, value))
 		.map(({ name, site, message }) => ({
 			node: machine.name,
 			problem: {

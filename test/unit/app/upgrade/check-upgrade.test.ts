@@ -94,6 +94,17 @@ describe('the check of an upgrade of a recorded cluster, with edited facts', () 
 		);
 	});
 
+	it('says that the upgrade turns on a flag of the ConfigMap, but no SAN', () => {
+		const { items, text } = checkCluster(`${healthy}/kubeconfig`, ({ kubeadmConfig: { config } }) => {
+			config.fields['apiServer.extraArgs.audit-log-maxage'] = '30';
+			config.fields['apiServer.certSANs'] = 'api.example.com';
+		});
+		const [item, ...others] = items.filter(({ stage }) => stage === 'pending');
+		assert.deepEqual([item.severity, others], ['warning', []]);
+		assert.match(item.message, /not running on cp-1: .*--audit-log-maxage.* The upgrade will turn it on\.$/);
+		assert.match(text, /What the upgrade turns on/);
+	});
+
 	it('does not block for a value that a patch of the user sets, but for another one', () => {
 		const edit = ({ pods }) =>
 			pods.objects.find(pod => pod.metadata.name.startsWith('kube-scheduler')).spec.containers[0].command.push('--v=2');

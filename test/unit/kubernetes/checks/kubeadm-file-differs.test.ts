@@ -89,6 +89,17 @@ describe('kubernetes/kubeadm-file-differs', () => {
 		]);
 	});
 
+	it('advises a rollout only for what a rollout can change', () => {
+		const remedyFor = (text: string, more = {}) =>
+			findingsIn(check, { ...factsAmong([{ path: 'kubeadm.yaml', text }]), ...more })[0]?.remedy ?? '';
+		const flag = kept.replace('3h', '4h');
+		assert.match(remedyFor(flag), /`quorum apply FILE --ssh HOST…`/);
+		assert.match(remedyFor(kept.replace('v1.36.2', 'v1.36.3')), /^Update the file.*does not change versions\.$/);
+		assert.match(remedyFor(kept.replace('10.96.0.0', '10.112.0.0')), /^A rollout refuses to change this field\.[^`]*$/);
+		const node = kubeObjectOf('v1', 'Node', { name: 'a', annotations: { 'cluster.x-k8s.io/machine': 'a' } });
+		assert.match(remedyFor(flag, { nodes: { served: true, objects: [node] } }), /KubeadmControlPlane\.$/);
+	});
+
 	it('does not miss a field that older recordings omit, but compares its value', () => {
 		const withTokens = (path: string) =>
 			kept.replace('oidc-client-secret\n    value: one', `token-auth-file\n    value: ${path}`);

@@ -55,6 +55,7 @@ const ofTestsOfTheirOwn = new Set([
 	'kubernetes/pod-route-missing',
 	'kubernetes/static-pod-file-differs',
 	'kubernetes/kubeadm-file-differs',
+	'kubernetes/kubeadm-setting-not-running',
 	'kubernetes/upgrade-undoes-setting',
 ]);
 
