@@ -299,7 +299,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		writeFileSync(file, `${head}controlPlaneEndpoint: ${new URL(cluster?.url ?? '').host}\n`);
 		await openFile(window, 'kubeadm.yaml');
 		await window.page.locator('.codelens-decoration a', { hasText: 'Preview Control Plane' }).first().click();
-		for (const line of [/Compared\swith\sthe\spods\sof\shealthy/, /\+\setcd\s--data-dir=/]) {
+		for (const line of [/Compared\swith\swhat\sruns\sin\shealthy/, /\+\setcd\s--data-dir=/]) {
 			await window.page.locator('.view-line', { hasText: line }).first().waitFor();
 		}
 		await window.screenshot('preview-changes');

@@ -80,7 +80,19 @@ export function findPreviewOffset(preview: string, file: string, line: number): 
 	return link?.start ?? (head < 0 ? undefined : head + 1);
 }
 
-/** The rows, from 0, that the file or a patch has set. */
-export function findChangedRows(preview: string): number[] {
-	return preview.split('\n').flatMap((row, index) => (/^[^#].* # .*\d"?$/.test(row) ? index : []));
+/** Rows of a preview, from 0. */
+export interface MarkedRows {
+	readonly added: readonly number[];
+	readonly removed: readonly number[];
+}
+
+/** With a cluster, the rows of the differences. Without one, those that the file or a patch has set. */
+export function findMarkedRows(preview: string): MarkedRows {
+	const find = (pattern: RegExp): number[] =>
+		preview.split('\n').flatMap((row, index) => (pattern.test(row) ? index : []));
+	// Each comparison is a paragraph between the first line and the manifests.
+	const isCompared = preview.split('\n\n').length > 2;
+	return isCompared
+		? { added: find(/^# {3}\+ /), removed: find(/^# {3}- /) }
+		: { added: find(/^[^#].* # .*\d"?$/), removed: [] };
 }

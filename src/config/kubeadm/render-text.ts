@@ -1,4 +1,6 @@
 import { t } from '../../base/localize.ts';
+import { showMasksAsHidden } from '../../base/masks.ts';
+import { namesOf } from '../../base/name-list.ts';
 import type {
 	Change,
 	NodeChanges,
@@ -59,21 +61,43 @@ export function describeVolume(volume: Pick<RenderedVolume, 'hostPath' | 'mountP
 }
 
 /** What would change on each node, as YAML comments. Nodes with the same changes are listed together. */
-export function formatChanges(nodes: readonly NodeChanges[]): string {
-	const groups = Map.groupBy(nodes, ({ changes }) => changes.flatMap(formatChange).join('\n'));
-	const parts = [...groups].flatMap(([changes, same]) => {
-		const names = same.map(({ node }) => node).join(', ');
-		return changes === '' ? comment(t('No changes on {0}.', names)) : [comment(t('Changes on {0}:', names)), changes];
+export function formatChanges(nodes: readonly NodeChanges[], notes: readonly string[] = []): string {
+	const groups = Map.groupBy(nodes, ({ changes, kept }) =>
+		[...changes.flatMap(formatChange), ...kept.map(formatKept)].join('\n'),
+	);
+	const parts = [...groups].flatMap(([rows, same]) => {
+		const names = namesOf(same.map(({ node }) => node));
+		const hasChanges = same.some(({ changes }) => changes.length > 0);
+		const title = comment(hasChanges ? t('Changes on {0}:', names) : t('No changes on {0}.', names));
+		return rows === '' ? title : [title, rows];
 	});
-	return `${(nodes.length > 0 ? parts : [comment(t('No control plane pods found to compare with.'))]).join('\n')}\n`;
+	const all = [...notes.map(comment), ...parts];
+	return `${(all.length > 0 ? all : [comment(t('No control plane pods found to compare with.'))]).join('\n')}\n`;
 }
 
-function formatChange({ component, kind, name, from, to, lines }: Change): string[] {
-	const label = { flag: `--${name}=`, image: 'image: ', volume: `volume ${name}: ` }[kind];
+function formatChange(change: Change): string[] {
+	const { from, to, lines } = change;
 	return [
-		...(from === undefined ? [] : [comment(`  - ${component} ${label}${from}`)]),
-		...(to === undefined ? [] : [row(comment(`  + ${component} ${label}${to}`), { lines })]),
+		...(from === undefined ? [] : [comment(`  - ${describeSetting(change, from)}`)]),
+		...(to === undefined ? [] : [row(comment(`  + ${describeSetting(change, to)}`), { lines })]),
 	];
+}
+
+function formatKept(change: Change): string {
+	const text = t('The value on the node stays: {0}', describeSetting(change, change.from ?? ''));
+	return row(comment(`    ${text}`), change);
+}
+
+function describeSetting({ component, kind, name }: Change, value: string): string {
+	const label = {
+		flag: `--${name}=`,
+		image: 'image: ',
+		volume: `volume ${name}: `,
+		variable: `env ${name}=`,
+		field: `${name}: `,
+		san: 'certSANs: ',
+	}[kind];
+	return `${component} ${label}${showMasksAsHidden(value)}`;
 }
 
 function row(text: string, { lines, patch }: Pick<RenderedValue, 'lines' | 'patch'>): string {

@@ -103,7 +103,7 @@ function hasUnknownPatches(configuration: Configuration): boolean {
 	return patches !== undefined && (!patchFiles || applyPatches(configuration).some(({ result }) => !result));
 }
 
-function findLines({ source, documents }: ParsedFile, sites: readonly Site[]): number[] {
+export function findLines({ source, documents }: ParsedFile, sites: readonly Site[]): number[] {
 	const lines = sites.flatMap(({ document, path, occurrence }) => {
 		const range = documents.find(({ id }) => id === document.id)?.find(path, 'value', occurrence);
 		return range ? [positionIn(source, range.start).line] : [];

@@ -61,8 +61,9 @@ export type Rendering = { readonly controlPlanes: readonly RenderedControlPlane[
 /** `from` is missing for something that would be added, and `to` for something that would be removed. */
 export interface Change {
 	readonly component: string;
-	readonly kind: 'flag' | 'image' | 'volume';
-	/** Of the flag or the volume; empty for the image. */
+	/** A `field` is one of the kubelet, and a `san` a name in the certificate of the API server. */
+	readonly kind: 'flag' | 'image' | 'volume' | 'variable' | 'field' | 'san';
+	/** Empty for the image. */
 	readonly name: string;
 	readonly from?: string;
 	readonly to?: string;
@@ -74,4 +75,6 @@ export interface NodeChanges {
 	/** The components that were compared. */
 	readonly components: readonly string[];
 	readonly changes: readonly Change[];
+	/** Settings of the file for which the node keeps its own value, `from`. */
+	readonly kept: readonly Change[];
 }

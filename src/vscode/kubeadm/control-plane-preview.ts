@@ -13,15 +13,15 @@ import {
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
 import { mayBePatch } from '../../config/analysis/patch-names.ts';
-import { findChangedRows, findLineLinks, findPreviewOffset, formatPreview } from '../../config/editor/preview-text.ts';
+import { findLineLinks, findMarkedRows, findPreviewOffset, formatPreview } from '../../config/editor/preview-text.ts';
 import { formatChanges } from '../../config/kubeadm/render-text.ts';
 import { renderControlPlanes } from '../../config/kubeadm/render.ts';
-import type { RenderedControlPlane, Rendering } from '../../config/kubeadm/rendered.ts';
+import type { Rendering } from '../../config/kubeadm/rendered.ts';
 import { involvesPatches } from '../../config/lint/lint-together.ts';
 import { describePreviewErrors } from '../../config/lint/preview-errors.ts';
 import { parseFile, type ParsedFile } from '../../config/parse/index.ts';
 import { findPatches } from '../../config/patches/find-patches.ts';
-import { compareWithPods } from '../../kubernetes/analysis/compare-with-pods.ts';
+import { compareWithCluster, type RenderedFile } from '../../kubernetes/analysis/kubeadm/compare-with-cluster.ts';
 import type { App } from '../app.ts';
 import { FindTogether } from '../language/find-together.ts';
 import { lintOptions } from '../language/finding-diagnostics.ts';
@@ -55,14 +55,19 @@ export const startPreviews = memoize((app: App) => app.editing.own(new ControlPl
 class ControlPlanePreviews {
 	readonly #app: App;
 	readonly #listeners: Disposable;
-	readonly #lastValid = new Map<string, readonly RenderedControlPlane[]>();
+	readonly #lastValid = new Map<string, RenderedFile>();
 	/** By the URI of a file, what its preview says first. */
 	readonly #errors = new Map<string, string | undefined>();
 	readonly #finder: FindTogether;
-	readonly #changedRow = window.createTextEditorDecorationType({
+	readonly #addedRow = window.createTextEditorDecorationType({
 		isWholeLine: true,
 		backgroundColor: new ThemeColor('diffEditor.insertedLineBackground'),
 		overviewRulerColor: new ThemeColor('editorOverviewRuler.addedForeground'),
+	});
+	readonly #removedRow = window.createTextEditorDecorationType({
+		isWholeLine: true,
+		backgroundColor: new ThemeColor('diffEditor.removedLineBackground'),
+		overviewRulerColor: new ThemeColor('editorOverviewRuler.deletedForeground'),
 	});
 	#timer: NodeJS.Timeout | undefined;
 
@@ -76,7 +81,8 @@ class ControlPlanePreviews {
 		);
 		this.#listeners = Disposable.from(
 			this.#finder,
-			this.#changedRow,
+			this.#addedRow,
+			this.#removedRow,
 			window.onDidChangeVisibleTextEditors(() => this.#highlight()),
 			workspace.onDidChangeTextDocument(({ document }) => this.#soon(document.uri)),
 			workspace.onDidChangeTextDocument(({ document }) => isPreview(document) && this.#highlight()),
@@ -109,13 +115,13 @@ class ControlPlanePreviews {
 		}
 		const { file, patches, rendering } = await this.read(document);
 		if ('controlPlanes' in rendering) {
-			this.#lastValid.set(source, rendering.controlPlanes);
+			this.#lastValid.set(source, { file, patches, controlPlanes: rendering.controlPlanes });
 		}
-		const controlPlanes = this.#lastValid.get(source) ?? [];
+		const valid = this.#lastValid.get(source) ?? { file, patches, controlPlanes: [] };
 		const problem = 'problem' in rendering ? rendering.problem : undefined;
 		const error = describePreviewErrors([file, ...patches], lintOptions());
 		this.#errors.set(source, error);
-		return formatPreview(nameOf(uri), controlPlanes, await this.#compare(uri, file, controlPlanes), problem, error);
+		return formatPreview(nameOf(uri), valid.controlPlanes, await this.#compare(uri, valid), problem, error);
 	}
 
 	dispose(): void {
@@ -123,27 +129,29 @@ class ControlPlanePreviews {
 		this.#listeners.dispose();
 	}
 
-	/** With the pods that were last seen in the clusters of the file. Of several control planes, none is known to be theirs. */
-	async #compare(uri: Uri, file: ParsedFile, [controlPlane, other]: readonly RenderedControlPlane[]) {
-		const comparisons = this.#app.clusters.states().map(async ({ shown, facts: { pods }, health }) => {
-			if (!controlPlane || other || !shown || !pods || !(await belongsTo(this.#app, shown.source.key, uri, file))) {
+	/** With what was last seen in the clusters of the file. */
+	async #compare(uri: Uri, rendered: RenderedFile) {
+		const comparisons = this.#app.clusters.states().map(async ({ shown, facts, health }) => {
+			const isOwn = shown && facts.pods && (await belongsTo(this.#app, shown.source.key, uri, rendered.file));
+			const compared = isOwn && compareWithCluster(rendered, facts);
+			if (!shown || !compared) {
 				return [];
 			}
 			const { name } = shown.source;
 			const title = health.isLive
-				? t('Compared with the pods of {0}.', name)
-				: t('Compared with the pods of {0}, as of {1}.', name, dayAndTime(health.at ?? shown.report.takenAt));
-			return [{ title, changes: formatChanges(compareWithPods(controlPlane, pods.objects)) }];
+				? t('Compared with what runs in {0}.', name)
+				: t('Compared with what ran in {0} at {1}.', name, dayAndTime(health.at ?? shown.report.takenAt));
+			return [{ title, changes: formatChanges(compared.nodes, compared.notes) }];
 		});
 		return (await Promise.all(comparisons)).flat();
 	}
 
 	#highlight(): void {
 		for (const editor of window.visibleTextEditors.filter(({ document }) => isPreview(document))) {
-			editor.setDecorations(
-				this.#changedRow,
-				findChangedRows(editor.document.getText()).map(row => new Range(row, 0, row, 0)),
-			);
+			const { added, removed } = findMarkedRows(editor.document.getText());
+			const toRange = (row: number) => new Range(row, 0, row, 0);
+			editor.setDecorations(this.#addedRow, added.map(toRange));
+			editor.setDecorations(this.#removedRow, removed.map(toRange));
 		}
 		// An error stays in sight until the cursor moves.
 		if (this.#errors.get(window.activeTextEditor?.document.uri.toString() ?? '') === undefined) {

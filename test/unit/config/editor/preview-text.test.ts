@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { findControlPlaneStarts } from '../../../../src/config/editor/control-plane-starts.ts';
-import { findLineLinks, formatPreview } from '../../../../src/config/editor/preview-text.ts';
+import { findLineLinks, findMarkedRows, formatPreview } from '../../../../src/config/editor/preview-text.ts';
+import { formatChanges } from '../../../../src/config/kubeadm/render-text.ts';
 import { renderControlPlanes } from '../../../../src/config/kubeadm/render.ts';
 import { cluster, fileOf } from './file-of.ts';
 
@@ -31,6 +32,22 @@ describe('The preview of a control plane', () => {
 		assert.ok('controlPlanes' in rendering);
 		const comparisons = ['a', 'b'].map(title => ({ title, changes: '# none\n' }));
 		assert.match(formatPreview('f', rendering.controlPlanes, comparisons), /^.*\n\n# a\n# b\n# none\n\n# Static/);
+	});
+
+	it('marks what the file sets, but with a cluster only the differences', () => {
+		const rendering = renderControlPlanes(fileOf(text), {});
+		assert.ok('controlPlanes' in rendering);
+		const change = { component: 'kube-scheduler', kind: 'flag', name: 'v', from: '1', to: '2', lines: [6] } as const;
+		const changes = formatChanges([{ node: 'cp-1', components: [], changes: [change], kept: [change] }], ['A note.']);
+		const marked = (shown: string) =>
+			Object.values(findMarkedRows(shown)).map(rows =>
+				rows.map(row => shown.split('\n')[row].replace(/ +# line.*/, '')),
+			);
+		assert.deepEqual(marked(formatPreview('f', rendering.controlPlanes, [{ title: 'a', changes }])), [
+			['#   + kube-scheduler --v=2'],
+			['#   - kube-scheduler --v=1'],
+		]);
+		assert.ok(marked(preview())[0].includes('  - --v=2'));
 	});
 
 	it('links the values of the file to their lines, and nothing else', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { findChangedRows, findPreviewOffset } from '../../../../src/config/editor/preview-text.ts';
+import { findMarkedRows, findPreviewOffset } from '../../../../src/config/editor/preview-text.ts';
 import { lintTogether } from '../../../../src/config/lint/lint-together.ts';
 import { lint } from '../../../../src/config/lint/lint.ts';
 import { renderFile } from '../../../../src/config/lint/render-file.ts';
@@ -181,7 +181,7 @@ describe('the preview of a file', () => {
 	it('follows the cursor to a section, and knows the changed rows', () => {
 		assert.match(preview().slice(findPreviewOffset(preview(), text, 5)), /^name: kube-scheduler/);
 		assert.match(preview().slice(findPreviewOffset(preview(), text, 6)), /^--v=2/);
-		const rows = findChangedRows(preview()).map(row => preview().split('\n')[row].trim().split(/[: ]/)[0]);
+		const rows = findMarkedRows(preview()).added.map(row => preview().split('\n')[row].trim().split(/[: ]/)[0]);
 		assert.deepEqual(rows, ['image', 'image', 'image', '-']);
 	});
 });
