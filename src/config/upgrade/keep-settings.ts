@@ -6,7 +6,10 @@ import { canHideFields } from '../kubeadm/value.ts';
 import { argumentsAt } from '../schema/settings.ts';
 import type { LostSetting } from './lost-settings.ts';
 
-function findSection({ component }: LostSetting): string {
+/** What a ClusterConfiguration gets for a flag or a volume. */
+export type AddedSetting = Pick<LostSetting, 'kind' | 'items'>;
+
+export function findSection({ component }: Pick<LostSetting, 'component'>): string {
 	return Object.entries(sections).find(([name]) => name === component)?.[1] ?? '';
 }
 
@@ -34,7 +37,7 @@ export function keepSettingsFix(lost: LostSetting, ofManifest: readonly LostSett
 	const path = findSection(lost).split('.');
 	const section = fieldAt(cluster, ...path);
 	const document = cluster.document.id;
-	const isMap = /\/v1beta[123]$/.test(cluster.document.apiVersion);
+	const isMap = hasArgumentMaps(cluster);
 	const canKeep = ({ needsPatch, items }: LostSetting): boolean =>
 		!needsPatch && items.length > 0 && (!isMap || items.length === 1);
 	const listWritten = ({ kind, name }: LostSetting) =>
@@ -52,6 +55,18 @@ export function keepSettingsFix(lost: LostSetting, ofManifest: readonly LostSett
 			: undefined;
 	}
 	const added = ofManifest.filter(each => canKeep(each) && listWritten(each).length === 0);
+	return { title, edits: addSettings(cluster, path, added) };
+}
+
+/** Before v1beta4, `extraArgs` is a map, and so has each flag once. */
+export function hasArgumentMaps({ document }: Site): boolean {
+	return /\/v1beta[123]$/.test(document.apiVersion);
+}
+
+/** Adds flags and volumes to the section of a ClusterConfiguration at `path`, which must not have them. */
+export function addSettings(cluster: Site, path: readonly string[], added: readonly AddedSetting[]): FixEdit[] {
+	const section = fieldAt(cluster, ...path);
+	const isMap = hasArgumentMaps(cluster);
 	const lists = [...Map.groupBy(added, ({ kind }) => kind)].map(([kind, same]): readonly [string, PlainValue] => {
 		const items = same.flatMap(each => each.items);
 		return [
@@ -60,11 +75,11 @@ export function keepSettingsFix(lost: LostSetting, ofManifest: readonly LostSett
 		];
 	});
 	if (!section || !isSet(section)) {
-		return { title, edits: addTo(cluster, path, Object.fromEntries(lists)) };
+		return addTo(cluster, path, Object.fromEntries(lists));
 	}
 	// A new field goes below the new items of the last one.
 	const inOrder = lists.toSorted(([a], [b]) => Number(!fieldAt(section, a)) - Number(!fieldAt(section, b)));
-	return { title, edits: inOrder.flatMap(([key, value]) => addTo(cluster, [...path, key], value)) };
+	return inOrder.flatMap(([key, value]) => addTo(cluster, [...path, key], value));
 }
 
 /** Adds items to a list or fields to a map, which can be missing or empty. */

@@ -30,7 +30,7 @@ export const ofSomeReleases =
 	/^--(?:experimental-initial-corrupt-check=true|feature-gates=InitialCorruptCheck=true|(?:experimental-)?watch-progress-notify-interval=5s|(?:insecure-)?port=0)$/;
 
 /** etcd needs these only for one start, and must not keep the last one. */
-const ofOneStart = /^(?:initial-cluster(?:-state|-token)?|force-new-cluster)$/;
+export const ofOneStart = /^(?:initial-cluster(?:-state|-token)?|force-new-cluster)$/;
 
 /** Compares the manifest of a node with the pod that kubeadm would write there. */
 export function findLostSettings(manifest: Site, pods: readonly StaticPod[]): LostSetting[] {
@@ -62,8 +62,7 @@ function findLostFlag(same: readonly Setting[], pod: StaticPod, all: readonly Se
 	if (!lost || ofOneStart.test(name) || typeOfFlag(component, name) === undefined) {
 		return undefined;
 	}
-	const isShown = (text: string | undefined): text is string =>
-		text !== undefined && !isSecretValue(name, text) && !hasSecret(text) && !hasSecret(`--${name}=${text}`);
+	const isShown = (text: string | undefined): text is string => text !== undefined && !isSecretFlag(name, text);
 	const values = same.map(({ text }) => text);
 	const replacement = written.map(({ text, onOtherNodes = text }) => (isShown(text) ? onOtherNodes : '…')).join(' ');
 	return {
@@ -73,8 +72,19 @@ function findLostFlag(same: readonly Setting[], pod: StaticPod, all: readonly Se
 		site: lost.nameSite,
 		replacement: written.length > 0 ? replacement : undefined,
 		items: values.every(isShown) ? values.map(value => ({ name, value })) : [],
-		needsPatch: isOfNode(lost, all) || (component === 'etcd' && lost.text?.startsWith('/') === true),
+		needsPatch: needsPatch(component, lost, all),
 	};
+}
+
+export function isSecretFlag(name: string, value: string): boolean {
+	return isSecretValue(name, value) || hasSecret(value) || hasSecret(`--${name}=${value}`);
+}
+
+type WrittenFlag = Pick<Setting, 'flag' | 'text'>;
+
+/** Whether a flag is for one node only, or names a file for etcd, which has no `extraVolumes`. `all` are the flags beside it. */
+export function needsPatch(component: string, flag: WrittenFlag, all: readonly WrittenFlag[]): boolean {
+	return isOfNode(flag, all) || (component === 'etcd' && flag.text?.startsWith('/') === true);
 }
 
 function fits(
@@ -98,7 +108,7 @@ function fits(
 	return hasSameItems && !isEverywhere && loopbacks.some(each => canBe(each, normalizedValue(component, flag, actual)));
 }
 
-function isOfNode({ flag, text = '' }: Setting, all: readonly Setting[]): boolean {
+function isOfNode({ flag, text = '' }: WrittenFlag, all: readonly WrittenFlag[]): boolean {
 	const address = all.find(each => each.flag === 'advertise-address')?.text;
 	const isShared = (item: string): boolean =>
 		/^(?:https?:\/\/)?(?:0\.0\.0\.0|127\.0\.0\.1|localhost|\[?::1?\]?)(?::\d+)?$/.test(item);

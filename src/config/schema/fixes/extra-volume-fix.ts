@@ -15,14 +15,8 @@ export function addExtraVolumeFix(root: Site, section: string, flag: string, fil
 	if (file.includes(',') || (isLog && /^(?:\/[^/]*|\/etc\/kubernetes|\/var\/lib)?$/.test(path))) {
 		return undefined;
 	}
-	const taken = new Set(items.map(item => textAt(item, 'name')));
-	const base = flag.replace(/-(?:file|path)$/, '');
-	let name = base;
-	for (let count = 2; taken.has(name); count++) {
-		name = `${base}-${count}`;
-	}
 	const volume = {
-		name,
+		name: findFreeVolumeName(flag, items),
 		hostPath: path,
 		mountPath: path,
 		readOnly: !isLog,
@@ -36,4 +30,15 @@ export function addExtraVolumeFix(root: Site, section: string, flag: string, fil
 			? { document, kind: 'replace', path: list.path, value: [volume] }
 			: { document, kind: 'insert', path: [section], key: 'extraVolumes', value: [volume] };
 	return { title: t('Add extraVolumes'), edits: [edit] };
+}
+
+/** For the volume of a flag's file. kubeadm keeps only the last volume of a name. */
+export function findFreeVolumeName(flag: string, volumes: readonly Site[]): string {
+	const taken = new Set(volumes.map(volume => textAt(volume, 'name')));
+	const base = flag.replace(/-(?:file|path)$/, '');
+	let name = base;
+	for (let count = 2; taken.has(name); count++) {
+		name = `${base}-${count}`;
+	}
+	return name;
 }
