@@ -31,11 +31,29 @@ export function skeletonsAt(text: string, offset: number, targets: Targets): Com
 	const isMeant = ({ label }: Completion): boolean =>
 		typed === '' || (typed.length >= minLetters && new RegExp(`\\b${typed}`, 'i').test(label));
 	const key: Completion = { label: 'apiVersion', kind: 'field', insert: 'apiVersion: ', detail: '', asksForMore: true };
-	const items = [...skeletons(targets, ownApi).filter(isMissing), key].filter(isMeant);
+	const items = [...Object.values(makeSkeletons(targets, ownApi)).filter(isMissing), key].filter(isMeant);
 	return { range: { start, end: offset }, items, isIncomplete: true };
 }
 
-function skeletons(targets: Targets, ownApi: string | undefined): Completion[] {
+/** A whole file for kubeadm. `snippet` has tab stops, in the syntax of VS Code. */
+export interface Template {
+	readonly title: string;
+	readonly kinds: readonly string[];
+	readonly snippet: string;
+}
+
+export function listKubeadmTemplates(targets: Targets): Template[] {
+	const { stacked, external, init, join, kubelet } = makeSkeletons(targets, undefined);
+	const template = (first: Completion, ...others: readonly Completion[]): Template => {
+		const snippet = [first, ...others].map(each => each.snippet).join('---\n');
+		return { title: first.detail, kinds: snippet.match(/(?<=^kind: )\w+/gm) ?? [], snippet };
+	};
+	return [template(stacked, init, kubelet), template(external, init, kubelet), template(join), template(kubelet)];
+}
+
+type Skeletons = Record<'stacked' | 'external' | 'init' | 'join' | 'kubelet' | 'etcd', Completion>;
+
+function makeSkeletons(targets: Targets, ownApi: string | undefined): Skeletons {
 	const { minor, patch } = parseVersion(targets.kubernetes ?? '') ?? newestKubernetes;
 	const api = ownApi ?? newestApi(minor) ?? newestApi(newestKubernetes.minor);
 	const head = (kind: string): string[] => [`apiVersion: ${api}`, `kind: ${kind}`];
@@ -65,20 +83,27 @@ function skeletons(targets: Targets, ownApi: string | undefined): Completion[] {
 		'    caCertHashes:',
 		`      - sha256:${tabStop(3, '0'.repeat(64))}`,
 	];
-	return [
-		skeleton('kubeadm ClusterConfiguration', t('Cluster with stacked etcd'), cluster),
-		skeleton('ClusterConfiguration of kubeadm with external etcd', t('Cluster with external etcd'), [
+	const kubelet = [
+		'apiVersion: kubelet.config.k8s.io/v1beta1',
+		'kind: KubeletConfiguration',
+		`cgroupDriver: ${tabStop(10, 'systemd')}`,
+		`maxPods: ${tabStop(11, '110')}`,
+	];
+	return {
+		stacked: skeleton('kubeadm ClusterConfiguration', t('Cluster with stacked etcd'), cluster),
+		external: skeleton('ClusterConfiguration of kubeadm with external etcd', t('Cluster with external etcd'), [
 			...cluster,
 			...external,
 		]),
-		skeleton('kubeadm InitConfiguration', t('First control plane node'), [...head('InitConfiguration'), ...node]),
-		skeleton('kubeadm JoinConfiguration', t('Node that joins a cluster'), [
+		init: skeleton('kubeadm InitConfiguration', t('First control plane node'), [...head('InitConfiguration'), ...node]),
+		join: skeleton('kubeadm JoinConfiguration', t('Node that joins a cluster'), [
 			...head('JoinConfiguration'),
 			...discovery,
 			...node,
 		]),
-		skeleton('etcd --config-file', t('One of three members, with TLS'), etcdMember()),
-	];
+		kubelet: skeleton('KubeletConfiguration', t('Kubelet settings for all nodes'), kubelet),
+		etcd: skeleton('etcd --config-file', t('One of three members, with TLS'), etcdMember()),
+	};
 }
 
 function etcdMember(): string[] {

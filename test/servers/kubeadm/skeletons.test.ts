@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { skeletonsAt } from '../../../src/config/editor/skeletons.ts';
+import { withTabStops } from '../../../src/config/editor/completion-item.ts';
+import { listKubeadmTemplates, skeletonsAt } from '../../../src/config/editor/skeletons.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 import { kubeadmOf } from './oracle.ts';
+import { runPhases } from './run-phases.ts';
 import { validate } from './validate.ts';
 
 describe('The skeletons for an empty file', () => {
@@ -27,4 +29,14 @@ describe('The skeletons for an empty file', () => {
 			}
 		});
 	}
+
+	it('make templates of a cluster from which kubeadm writes the control plane', async () => {
+		const templates = listKubeadmTemplates({ kubernetes: '1.34.3' }).filter(({ kinds }) => kinds.length > 1);
+		assert.equal(templates.length, 2);
+		for (const [index, { snippet }] of templates.entries()) {
+			const root = join(dir, String(index));
+			await runPhases(await kubeadmOf('1.34'), root, withTabStops(snippet).insert, ['control-plane apiserver']);
+			assert.match(readFileSync(join(root, 'etc/kubernetes/manifests/kube-apiserver.yaml'), 'utf8'), /:v1\.34\.3\n/);
+		}
+	});
 });

@@ -171,7 +171,12 @@ describe('Completion', () => {
 		}
 		assert.deepEqual(labels('api|'), ['apiVersion']);
 		const second = `${cluster('v1beta3')}---\n|`;
-		assert.deepEqual(labels(second), ['kubeadm InitConfiguration', 'kubeadm JoinConfiguration', 'apiVersion']);
+		assert.deepEqual(labels(second), [
+			'kubeadm InitConfiguration',
+			'kubeadm JoinConfiguration',
+			'KubeletConfiguration',
+			'apiVersion',
+		]);
 		assert.match(taken(second, 'kubeadm InitConfiguration'), /---\napiVersion: kubeadm.k8s.io\/v1beta3\n/);
 	});
 
@@ -194,7 +199,7 @@ describe('Completion', () => {
 	for (const targets of [{}, { kubernetes: '1.30.4' }]) {
 		it(`offers skeletons that pass the rules: ${JSON.stringify(targets)}`, () => {
 			const skeletons = offered('|', targets).filter(({ kind }) => kind === 'skeleton');
-			assert.equal(skeletons.length, 5);
+			assert.equal(skeletons.length, 6);
 			for (const { insert } of skeletons) {
 				assert.notDeepEqual(lintText(insert, targets).report.notes, ['No control plane configuration files found.']);
 				const found = findings(insert, targets).filter(({ severity }) =>
