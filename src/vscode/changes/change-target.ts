@@ -22,11 +22,19 @@ export interface FoundTarget {
 	readonly access: Omit<Walk, 'plan'>;
 }
 
+/** Finds the hosts of a connection or a context. Undefined if the user cancels. */
+export type ChooseHosts = (cluster: Cluster) => Promise<NodeChoice | undefined>;
+
 /**
  * The ways in which Quorum may change a cluster of the sidebar. It connects to nothing, and asks for hosts only if they are
  * needed and not known. Undefined if the user cancels.
  */
-export async function findChangeTarget(app: App, key: string, needsHosts: boolean): Promise<FoundTarget | undefined> {
+export async function findChangeTarget(
+	app: App,
+	key: string,
+	needsHosts: boolean,
+	chooseHosts?: ChooseHosts,
+): Promise<FoundTarget | undefined> {
 	const cluster = await app.clusters.find(key);
 	if (!cluster || !isLive(cluster)) {
 		throw new ExpectedError(t('Quorum changes only a live cluster. Diagnose it first.'));
@@ -39,7 +47,7 @@ export async function findChangeTarget(app: App, key: string, needsHosts: boolea
 		throw new ExpectedError(t('Add the kubeconfig of this workload cluster, and run the plan on its context.'));
 	}
 	const usesHosts = needsHosts || !through;
-	const nodes = usesHosts ? await findNodes(app, cluster) : undefined;
+	const nodes = usesHosts ? await findNodes(app, cluster, chooseHosts) : undefined;
 	if (usesHosts && !nodes) {
 		return undefined;
 	}
@@ -66,7 +74,7 @@ function isLive({ access }: Cluster): boolean {
 	return access.kind === 'report' ? access.source.kind === 'nodes' : ['connection', 'context'].includes(access.kind);
 }
 
-async function findNodes(app: App, cluster: Cluster): Promise<NodeChoice | undefined> {
+async function findNodes(app: App, cluster: Cluster, chooseHosts?: ChooseHosts): Promise<NodeChoice | undefined> {
 	if (!workspace.isTrusted) {
 		throw new ExpectedError(t('Changing a node starts programs. Trust this workspace, or open an empty window.'), {
 			next: 'trust-workspace',
@@ -75,9 +83,10 @@ async function findNodes(app: App, cluster: Cluster): Promise<NodeChoice | undef
 	if (cluster.key === thisMachineKey) {
 		return { kind: 'local' };
 	}
-	return cluster.access.kind === 'report'
-		? findNodesOfReport(app, cluster)
-		: ((await readKnownHosts(app, cluster.key)) ?? askHosts(app, cluster));
+	if (cluster.access.kind === 'report') {
+		return findNodesOfReport(app, cluster);
+	}
+	return chooseHosts ? chooseHosts(cluster) : ((await readKnownHosts(app, cluster.key)) ?? askHosts(app, cluster));
 }
 
 /** Only the hosts of the last report without a cluster are remembered, and they can be those of another report. */

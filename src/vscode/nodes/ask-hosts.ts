@@ -8,13 +8,22 @@ import { addHostsOfCards } from './hosts-of-cards.ts';
 import { knownAddresses, readNodeChoice } from './node-hosts.ts';
 import { rememberedHosts, rememberedNodes, rememberHosts } from './remembered-hosts.ts';
 
+/** In place of the question for a check of the nodes. */
+export interface HostsQuestion {
+	readonly title: string;
+	readonly prompt: string;
+	/** The proposed hosts. */
+	readonly value: string;
+}
+
 /** Asks for the hosts of a cluster, or of none, and remembers them. `undefined` if the user cancels. */
-export async function askHosts(app: App, cluster: Cluster | undefined): Promise<NodeChoice | undefined> {
-	const text = await askHostsText(
-		app,
-		cluster,
-		cluster ? t('Check the Nodes of {0}', cluster.name) : t('Check the Nodes'),
-	);
+export async function askHosts(
+	app: App,
+	cluster: Cluster | undefined,
+	question?: HostsQuestion,
+): Promise<NodeChoice | undefined> {
+	const title = cluster ? t('Check the Nodes of {0}', cluster.name) : t('Check the Nodes');
+	const text = await (question ? ask(app, cluster, question) : askHostsText(app, cluster, title));
 	if (text === undefined) {
 		return undefined;
 	}
@@ -41,13 +50,19 @@ export async function readKnownHosts(app: App, key: string): Promise<NodeChoice 
 
 /** Like `askHosts`, but returns the valid text. */
 export async function askHostsText(app: App, cluster: Cluster | undefined, title: string): Promise<string | undefined> {
-	const folder = workspace.workspaceFolders?.[0]?.uri.fsPath;
 	const known = rememberedHosts(app.globalState, cluster) ?? (cluster ? await addressesOf(app, cluster) : []).join(' ');
-	const text = await window.showInputBox({
+	return ask(app, cluster, {
 		title,
 		prompt: t('Hosts, or the path of a hosts file. Quorum connects with ssh, only reads, and installs nothing.'),
-		placeHolder: t('For example: {0}', ['cp1', 'ubuntu@10.0.0.2', 'cp3:2222'].join(' ')),
 		value: cluster ? addHostsOfCards(known, app.clusters.stateOf(cluster.key).shown) : known,
+	});
+}
+
+async function ask(app: App, cluster: Cluster | undefined, question: HostsQuestion): Promise<string | undefined> {
+	const folder = workspace.workspaceFolders?.[0]?.uri.fsPath;
+	const text = await window.showInputBox({
+		...question,
+		placeHolder: t('For example: {0}', ['cp1', 'ubuntu@10.0.0.2', 'cp3:2222'].join(' ')),
 		ignoreFocusOut: true,
 		validateInput: value => problemOf(value, folder),
 	});

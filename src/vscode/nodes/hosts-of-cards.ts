@@ -7,13 +7,21 @@ import { resolveHostsPath } from './node-hosts.ts';
 
 /** Adds the hosts that the steps of a run ask to diagnose to those in `text`, unless it names them or a hosts file. */
 export function addHostsOfCards(text: string, run: Run | undefined): string {
-	if (!run || resolveHostsPath(text) !== undefined) {
+	if (!run) {
+		return text;
+	}
+	const commands = explain(run.report).causes.flatMap(({ steps }) => steps.flatMap(step => step.commands ?? []));
+	return addHosts(text, commands.flatMap(listHostsOf), run.collected.facts);
+}
+
+/** Adds names or addresses to the hosts in `text`, unless it names their nodes or a hosts file. */
+export function addHosts(text: string, names: readonly string[], facts: Partial<Facts>): string {
+	if (resolveHostsPath(text) !== undefined) {
 		return text;
 	}
 	const given = text.split(/[\s,]+/).filter(word => word !== '');
-	const commands = explain(run.report).causes.flatMap(({ steps }) => steps.flatMap(step => step.commands ?? []));
-	const known = new Set(given.flatMap(word => listAliases(hostIn(word), run.collected.facts)));
-	const added = [...new Set(commands.flatMap(listHostsOf))].filter(name => !known.has(name));
+	const known = new Set(given.flatMap(word => listAliases(hostIn(word), facts)));
+	const added = [...new Set(names)].filter(name => !known.has(name));
 	// All nodes of a cluster usually have the same login.
 	const users = new Set(given.map(word => /^[^@]+@/.exec(word)?.[0] ?? ''));
 	const [user = ''] = users.size === 1 ? users : [];

@@ -8,7 +8,7 @@ import { parseDestination, type SshHost } from '../../net/ssh/ssh-host.ts';
 import { parseHostsFile } from '../../operations/recovery/hosts-file.ts';
 
 /** Each host gets its own ssh processes. Quorum default. */
-const maxHosts = 50;
+export const maxHosts = 50;
 
 /** The hosts of `urls` that are not this machine. The server of a context is often a load balancer, so it is the last resort. */
 export function knownAddresses(urls: readonly string[], server = ''): string[] {

@@ -18,7 +18,12 @@ export interface Confirmation {
 }
 
 /** The plan runner's interface in VS Code: plan, question, progress and manual steps are on the cluster's page. */
-export function planHost(app: App, part: PlanPart, confirmation: Confirmation): PlanHost {
+export function planHost(
+	app: App,
+	part: PlanPart,
+	confirmation: Confirmation,
+	offers: readonly Button[] = [],
+): PlanHost {
 	const abort = new AbortController();
 	let status = '';
 	let shown: string | undefined;
@@ -39,7 +44,8 @@ export function planHost(app: App, part: PlanPart, confirmation: Confirmation): 
 		show: text => void (shown = text),
 		approve: async request => {
 			plan = request.plan;
-			const approval = await approve(part, request, confirmation, runbookButton(app, request.plan, shown));
+			const others = [...offers, runbookButton(app, request.plan, shown)];
+			const approval = await approve(part, request, confirmation, others);
 			if (approval.approved) {
 				status = t('Starting…');
 				showStatus([cancel]);
@@ -82,7 +88,7 @@ async function approve(
 	part: PlanPart,
 	{ plan, question, wanted }: ApprovalRequest,
 	{ isFirstQuestion }: Confirmation,
-	runbookLink: Button,
+	others: readonly Button[],
 ): Promise<Approval> {
 	for (let isDefault = isFirstQuestion && plan.losses.length === 0; ; isDefault = false) {
 		const choices = [
@@ -90,7 +96,7 @@ async function approve(
 			{ label: t('Cancel'), value: false },
 		];
 		const shown = { stage: 'review', title: plan.title, plan, sentences: [question] } as const;
-		const isChosen = await part.ask(shown, choices, [runbookLink]);
+		const isChosen = await part.ask(shown, choices, others);
 		if (!isChosen || wanted === undefined) {
 			return { approved: isChosen === true && part.isOpen };
 		}

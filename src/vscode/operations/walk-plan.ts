@@ -35,6 +35,8 @@ export interface Walk {
 	readonly diagnose?: Diagnose;
 	/** Creates the plan again from the present state of the cluster. */
 	readonly retry?: Button | undefined;
+	/** Further buttons, while the plan waits for approval. */
+	readonly offers?: readonly Button[];
 }
 
 /** Takes a plan from unlocking to its result in one section of the page. Undefined if it ends with an error. */
@@ -91,7 +93,8 @@ async function askToUnlock(app: App, part: PlanPart, walk: Walk): Promise<Walk |
 		{ label, value: true, isMain: true },
 		{ label: t('Cancel'), value: false },
 	];
-	if (!(await part.ask({ stage: 'review', title: plan.title, plan, sentences }, choices, [runbookButton(app, plan)]))) {
+	const others = [...(walk.offers ?? []), runbookButton(app, plan)];
+	if (!(await part.ask({ stage: 'review', title: plan.title, plan, sentences }, choices, others))) {
 		return undefined;
 	}
 	if (!saved) {
@@ -129,7 +132,7 @@ async function execute(app: App, part: PlanPart, walk: Walk, isFirstQuestion: bo
 			await demandUnchanged(app, saved);
 		}
 	};
-	const host = planHost(app, part, { isFirstQuestion, demandCurrent });
+	const host = planHost(app, part, { isFirstQuestion, demandCurrent }, walk.offers);
 	try {
 		return await (isResumed ? resumePlan(plan.id, runner, host) : executePlan(plan, runner, host));
 	} finally {
