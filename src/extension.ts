@@ -27,6 +27,7 @@ import { registerNodeFiles } from './vscode/nodes/edit/index.ts';
 import { watchInterruptedPlans } from './vscode/operations/interrupted-plans.ts';
 import { registerSnapshotSchedule } from './vscode/operations/snapshot-schedule.ts';
 import { registerCommands } from './vscode/register-commands.ts';
+import { registerRollout } from './vscode/rollout/index.ts';
 import { Session } from './vscode/session.ts';
 import { onConnectionSettingsChanged, readConnections } from './vscode/settings.ts';
 import { registerStatusBar } from './vscode/ui/status-bar.ts';
@@ -105,6 +106,7 @@ export function activate(context: ExtensionContext): Api {
 		registerLiveDiagnostics(app),
 		registerLanguage(app),
 		registerLanguageModelTools(app),
+		registerRollout(app),
 		registerEditors(app),
 		registerNodeFiles(app),
 		registerStatusBar(app),

@@ -18,9 +18,14 @@ export async function chooseClusterFiles(app: App, cluster?: unknown, uri?: unkn
 	const answers = typeof uri === 'string' ? new Map([[uri, isOwn === true]]) : await askForFiles(app, key);
 	if (answers) {
 		await saveFileAnswers(app.workspaceState, key, answers);
-		const manifests = await openManifests(app, key);
-		await replaceRuns(app, key, run => manifests.place({ ...run, report: run.judged }, run.source));
+		await placeInChosenFiles(app, key);
 	}
+}
+
+/** Moves the findings of a cluster after its answers have changed. */
+export async function placeInChosenFiles(app: App, key: string): Promise<void> {
+	const manifests = await openManifests(app, key);
+	await replaceRuns(app, key, run => manifests.place({ ...run, report: run.judged }, run.source));
 }
 
 /** Only what differs from the evidence is an answer: the other files are judged again in each diagnosis. */

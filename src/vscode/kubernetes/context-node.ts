@@ -6,6 +6,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { listMemberRows, makeEtcdSection } from '../members/member-look.ts';
 import { canCheckNodes } from '../nodes/unresponsive.ts';
+import { takesRollouts } from '../rollout/takes-rollouts.ts';
 import { areObjectsCurrent, healthInWords } from '../tree/cluster-words.ts';
 import { treeItem } from '../tree/item.ts';
 import { memberNodes } from '../tree/member-node.ts';
@@ -50,13 +51,14 @@ export class ContextNode implements ClusterRow {
 		];
 		const lines = [context.name, ...('reason' in link ? [link.reason] : []), ...healthLines(state), server, file];
 		const isOpen = state.isConnected || link.kind === 'connected';
+		const origin = workload ? '.workload' : takesRollouts(state.facts) === false ? '.noRollout' : '';
 		return treeItem({
 			id: this.key,
 			label,
 			description: words.filter(word => word !== '').join(', '),
 			tooltip: [...new Set([...lines, ...notes])].join('\n'),
 			icon: failureIcon(link) ?? healthIcon(state, 'server-environment'),
-			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${workload ? '.workload' : ''}${canCheckNodes(this.#app, this.key) ? '' : '.noSsh'}${state.diagnosis ? '.diagnosed' : ''}`,
+			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${origin}${canCheckNodes(this.#app, this.key) ? '' : '.noSsh'}${state.diagnosis ? '.diagnosed' : ''}`,
 			children: 'closed',
 		});
 	}

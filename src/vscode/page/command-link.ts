@@ -15,6 +15,7 @@ export const pageCommands = {
 	recover: 'quorum.recoverCluster',
 	change: 'quorum.changeFiles',
 	editNodeFile: 'quorum.editNodeFile',
+	editConfiguration: 'quorum.editClusterConfiguration',
 	chooseFiles: 'quorum.chooseClusterFiles',
 	allowAccess: 'quorum.allowEtcdAccess',
 	revokeAccess: 'quorum.revokeEtcdAccess',

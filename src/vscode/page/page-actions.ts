@@ -8,6 +8,7 @@ import { findNextRepair } from '../findings/card-actions.ts';
 import { placeLinkOf } from '../findings/finding-place.ts';
 import { findAccessAction } from '../kubernetes/etcd-access-part.ts';
 import { needsNodes, offersNodes } from '../nodes/unresponsive.ts';
+import { takesRollouts } from '../rollout/takes-rollouts.ts';
 import { commandLink, missingObjects, pageCommands, withKnownHosts } from './command-link.ts';
 import { isLocalClusterStopped, isManagedCluster } from '../../procedures/find-place.ts';
 
@@ -46,11 +47,13 @@ function listNextSteps(app: App, { key, access }: Cluster, state: ClusterState):
 	];
 }
 
-function listOtherActions({ session }: App, { key, access: { kind } }: Cluster, state: ClusterState): Offers {
+function listOtherActions({ session }: App, { key, access }: Cluster, state: ClusterState): Offers {
+	const { kind } = access;
 	const { diagnosis, facts, isConnected, problem } = state;
 	const action = (label: string, command: string): PageAction => ({ label, href: commandLink(command, key) });
 	const isRunning = kind === 'connection' || kind === 'context';
 	const isManaged = isManagedCluster(facts);
+	const isEditable = access.kind === 'context' && !access.entry.workload && takesRollouts(facts) === true;
 	return [
 		isRunning && (!isConnected || problem !== undefined) && action(t('Connect'), pageCommands.connect),
 		isRunning && !isManaged && !isLocalClusterStopped(facts) && action(t('Run Maintenance…'), pageCommands.maintain),
@@ -61,6 +64,7 @@ function listOtherActions({ session }: App, { key, access: { kind } }: Cluster, 
 		diagnosis?.report.refused && action(t('Copy Missing RBAC Role'), pageCommands.copyRole),
 		session.previous(key) && action(t('Compare with Previous'), pageCommands.compare),
 		diagnosis && !session.early(key) && action(t('Export Report…'), pageCommands.export),
+		isEditable && { ...action(t('Edit Cluster Configuration'), pageCommands.editConfiguration), isFolded: true },
 		diagnosis && !session.early(key) && { ...action(t('Compare with…'), pageCommands.compareWith), isFolded: true },
 		state.run && { ...action(t('Export Incident…'), pageCommands.exportIncident), isFolded: true },
 	];

@@ -7,6 +7,8 @@ export type ContextKey =
 	| 'quorum.hasDataDirectory'
 	| 'quorum.runState'
 	| 'quorum.isOwnNodeFile'
+	| 'quorum.canRollOut'
+	| 'quorum.hasClusterConfiguration'
 	| 'quorum.isFiltered';
 
 export function setContext(key: ContextKey, value: string | number | boolean): void {

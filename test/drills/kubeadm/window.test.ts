@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { planOf, pressInPlan } from '../../e2e/plan.ts';
-import { openView, rowOf, startWindow, untilAtRest, webviewOf, withoutTimedChecks } from '../../e2e/workbench.ts';
+import { openView, rowOf, untilAtRest, webviewOf } from '../../e2e/workbench.ts';
 import type { BrowserWindow } from '../../support/browser-window.ts';
 import { until } from '../../support/node-changes.ts';
 import { Machines } from '../machines.ts';
 import { bootNodes, installCluster, type Cluster } from './cluster.ts';
 import { manifestOf, paths, pauseImage } from './node-files.ts';
 import { deployments, openShop } from './shop.ts';
+import { openWorkstation } from './workstation.ts';
 
 describe('From an empty sidebar to green without a terminal', function () {
 	this.timeout(400_000);
@@ -45,23 +46,8 @@ describe('From an empty sidebar to green without a terminal', function () {
 	const card = (hasText: string) => webviewOf(window).locator('article.card:is(.error, .warning)', { hasText }).first();
 	const photograph = (name: string) => window.screenshot(`fix-${name}`);
 
-	/** A new VS Code, which knows only the kubeconfig. */
-	async function openWorkstation(): Promise<void> {
-		const workspace = mkdtempSync(join(machines.dir, 'work-'));
-		const forwarder = join(import.meta.dirname, '..', '..', 'cluster', 'lab', 'code-on-laptop.ts');
-		const launcher = [process.execPath, forwarder, `${workspace}.sock`, 'nsenter', ...machines.workstationFlags];
-		// The browser and the nodes share the processors, which slows etcd down.
-		const severity = { ...withoutTimedChecks['quorum.severity'], 'kubernetes/etcd-calls-slow': 'off' };
-		const settings = {
-			'git.enabled': false,
-			'window.title': 'Lab',
-			'quorum.timeout': '20s',
-			'quorum.severity': severity,
-		};
-		window = await startWindow(
-			{ workspace, launcher, settings, env: { KUBECONFIG: cluster.kubeconfig } },
-			{ width: 1440, height: 900 },
-		);
+	async function openWindow(): Promise<void> {
+		window = await openWorkstation(cluster, mkdtempSync(join(machines.dir, 'work-')));
 	}
 
 	async function diagnose(name: string): Promise<void> {
@@ -119,7 +105,7 @@ describe('From an empty sidebar to green without a terminal', function () {
 		const readImage = async () => (await cluster.read(`${deployments}/web`)).spec.template.spec.containers[0].image;
 		repair = () => setImage(pauseImage);
 		await setImage(wrong);
-		await openWorkstation();
+		await openWindow();
 		await diagnose('image');
 		await pressMainButton('image', 'Roll Back…', wrong);
 		await runPlan('image', wrong, pauseImage);
@@ -142,7 +128,7 @@ describe('From an empty sidebar to green without a terminal', function () {
 				`-n shop patch service web --type=json -p '[{"op":"add","path":"/spec/ports/0/port","value":${port}}]'`,
 			);
 		repair = () => setPort(80);
-		await openWorkstation();
+		await openWindow();
 		await diagnose('change');
 		await assertGreen('change-before');
 		await setPort(81);
@@ -173,7 +159,7 @@ describe('From an empty sidebar to green without a terminal', function () {
 		const write = (text: string) => worker.run(`cat >${paths.kubeletConfig}; systemctl restart kubelet`, text);
 		repair = () => write(before);
 		await write(before.replace('mode: Webhook', 'mode: Webhok'));
-		await openWorkstation();
+		await openWindow();
 		await cluster.kubectl('wait --for=condition=Ready=Unknown node/worker-1 --timeout=120s');
 		await diagnose('kubelet');
 		await checkNodes('kubelet');
@@ -191,7 +177,7 @@ describe('From an empty sidebar to green without a terminal', function () {
 		repair = () => host.run(`cat >${manifest}`, before);
 		await host.run(`sed -i s/${flag}=/${typo}=/ ${manifest}
 			until grep -qr 'unknown flag: ${typo}' /var/log/pods; do sleep 1; done`);
-		await openWorkstation();
+		await openWindow();
 		await diagnose('flag');
 		await checkNodes('flag');
 		await pressMainButton('flag', 'Fix…', typo);

@@ -5,6 +5,7 @@ import { satisfies } from 'semver';
 import { bundleOptions, entries } from '../../../scripts/bundles.ts';
 import { bundledPackages } from '../../../scripts/notice.ts';
 import { oldestEditorNode } from '../../../scripts/setup/node-versions.mjs';
+import { commands as table } from '../../../src/vscode/commands.ts';
 
 describe('The activation bundle @ci', () => {
 	let metafile: Metafile;
@@ -25,14 +26,13 @@ describe('The activation bundle @ci', () => {
 	});
 
 	it('loads each command from a chunk that exports it', () => {
-		const table = readFileSync('src/vscode/commands.ts', 'utf8');
-		const commands = [...table.matchAll(/(\w+): \(\) =>\s+import\('\.(.+)'\)/g)];
+		const commands = Object.entries(table).map(([name, load]) => [name, /import\('\.(.+)'\)/.exec(String(load))?.[1]]);
 		const chunks = Object.values(metafile.outputs);
-		const isExported = ([, name = '', file]: string[]) =>
+		const isExported = ([name, file]: string[]) =>
 			chunks.some(({ entryPoint, exports }) => entryPoint?.endsWith(`src/vscode${file}`) && exports.includes(name));
 		assert.ok(commands.length > 70);
 		assert.deepEqual(
-			commands.filter(command => !isExported(command)).map(([, name]) => name),
+			commands.filter(command => !isExported(command)).map(([name]) => name),
 			[],
 		);
 	});

@@ -1,0 +1,61 @@
+import { CodeActionKind, Disposable, languages, window, workspace, type TextDocument } from 'vscode';
+import { memoize } from '../../base/memoize.ts';
+import type { App } from '../app.ts';
+import { isNear } from '../language/ours.ts';
+import { setContext } from '../ui/context-keys.ts';
+
+const yaml = { language: 'yaml' };
+
+/** Shows the buttons and code actions of kubeadm files from the first call on. */
+export const followKubeadmFiles = memoize((app: App) => app.editing.own(register(app)));
+
+function register(app: App): Disposable {
+	const loadOffers = () => import('./offers.ts');
+	showButtons();
+	return Disposable.from(
+		window.onDidChangeActiveTextEditor(showButtons),
+		// Also fires for a new language mode.
+		workspace.onDidOpenTextDocument(showButtons),
+		workspace.onDidChangeTextDocument(
+			({ document }) => document === window.activeTextEditor?.document && showButtons(),
+		),
+		workspace.onDidSaveTextDocument(saved => void followSave(app, saved).catch(error => app.log.bug(error))),
+		languages.registerCodeLensProvider(yaml, {
+			provideCodeLenses: async document =>
+				listKinds(document).length > 0 ? (await loadOffers()).listRolloutLenses(app, document) : [],
+		}),
+		languages.registerCodeActionsProvider(
+			yaml,
+			{
+				provideCodeActions: async (document, range, { only }) =>
+					listKinds(document).includes('Cluster')
+						? (await loadOffers()).listRecipeActions(app, document, range, only)
+						: [],
+			},
+			{ providedCodeActionKinds: [CodeActionKind.Refactor] },
+		),
+	);
+}
+
+/** `Cluster` and `Kubelet`, for the configurations in a file of the user. It reads the text, so a half-typed line changes nothing. */
+function listKinds(document: TextDocument | undefined): readonly string[] {
+	const isOfUser = document?.languageId === 'yaml' && (document.isUntitled || isNear(document.uri));
+	const lines = isOfUser ? document.getText().matchAll(/^kind: *["']?(Cluster|Kubelet)Configuration\b/gm) : [];
+	return [...lines].map(([, kind = '']) => kind);
+}
+
+function showButtons(): void {
+	const kinds = listKinds(window.activeTextEditor?.document);
+	setContext('quorum.canRollOut', kinds.length > 0);
+	setContext('quorum.hasClusterConfiguration', kinds.includes('Cluster'));
+}
+
+async function followSave(app: App, saved: TextDocument): Promise<void> {
+	// VS Code empties an untitled document right after it has saved it as a file.
+	const drafts = workspace.textDocuments
+		.filter(document => document.isUntitled && listKinds(document).length > 0)
+		.map(document => ({ uri: document.uri, text: document.getText() }));
+	if (drafts.length > 0) {
+		await (await import('./ties.ts')).inheritTie(app, saved, drafts);
+	}
+}
