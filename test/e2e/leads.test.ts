@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readLeadRecordings } from '../cluster/lead-faults.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
+import { readRecording } from '../support/recordings.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startWindow, webviewOf } from './workbench.ts';
 
@@ -26,6 +27,8 @@ describe('The leads of a recording in a window @release', () => {
 			join(workspace, 'one.recording.json'),
 			JSON.stringify({ ...recording, facts: { ...facts, hosts: [hosts[2]] } }),
 		);
+		writeFileSync(join(workspace, 'dns.recording.json'), readRecording('servers/dns-service-created-again'));
+		writeFileSync(join(dir, 'monday.json'), readRecording('servers/dns-service-before'));
 		window = await startWindow({ workspace, env: { XDG_CONFIG_HOME: join(dir, 'config') } });
 	});
 
@@ -34,7 +37,7 @@ describe('The leads of a recording in a window @release', () => {
 		removeTempDir(dir);
 	});
 
-	async function compare(file: string, link: string): Promise<void> {
+	async function showReport(file: string): Promise<void> {
 		const { page } = window;
 		await window.runCommand('View: Close All Editors');
 		await window.runCommand('Go to File...');
@@ -42,6 +45,10 @@ describe('The leads of a recording in a window @release', () => {
 		await page.locator('.quick-input-list .monaco-list-row', { hasText: file }).first().click();
 		await webviewOf(window).getByRole('link', { name: 'Show Report' }).click({ timeout: 60_000 });
 		await page.locator('.tab', { hasText: file }).nth(1).waitFor();
+	}
+
+	async function compare(file: string, link: string): Promise<void> {
+		await showReport(file);
 		await webviewOf(window).locator('#lead-change').scrollIntoViewIfNeeded();
 		await window.screenshot('leads-page');
 		await webviewOf(window).getByRole('link', { name: link }).first().click();
@@ -67,5 +74,26 @@ describe('The leads of a recording in a window @release', () => {
 		await lineIn('modified', '--secure-port=6444').waitFor();
 		assert.equal(await lineIn('original', 'GOMEMLIMIT').count(), 0);
 		await window.screenshot('leads-baseline');
+	});
+
+	it('shows what has changed since the file of Compare with…, and its diff', async function () {
+		this.timeout(120_000);
+		const { page } = window;
+		const pick = (hasText: string) => page.locator('.quick-input-list .monaco-list-row', { hasText }).first().click();
+		await showReport('dns.recording.json');
+		await webviewOf(window).locator('details.menu summary').first().click();
+		await webviewOf(window).getByRole('link', { name: 'Compare with…' }).click();
+		await pick('Select a File…');
+		const accept = page.locator('.quick-input-widget').getByRole('button', { name: 'OK' });
+		await accept.waitFor();
+		await page.locator('.quick-input-list .monaco-list-row').first().waitFor();
+		await page.locator('.quick-input-box input').fill(join(dir, 'monday.json'));
+		await accept.click();
+		const change = webviewOf(window).locator('#lead-change p', { hasText: 'clusterIP 10.96.0.10 → 10.109.207.114' });
+		await change.waitFor({ timeout: 60_000 });
+		await window.screenshot('leads-compared');
+		await change.getByRole('link', { name: 'Show Diff' }).click();
+		await lineIn('original', '10.96.0.10').waitFor();
+		await lineIn('modified', '10.109.207.114').waitFor();
 	});
 });

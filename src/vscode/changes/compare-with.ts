@@ -28,15 +28,19 @@ export async function compareWith(app: App, cluster?: unknown, file?: unknown): 
 	if (!run || path === undefined) {
 		return;
 	}
-	const { key } = run.source;
+	const { key, kind } = run.source;
 	if (path === null) {
 		chosenBaselines.delete(key);
-		await commands.executeCommand(pageCommands.diagnose, key, withKnownHosts);
+		// Hosts of no listed cluster are read again only by their own command.
+		await (kind !== 'nodes' && commands.executeCommand(pageCommands.diagnose, key, withKnownHosts));
 		return;
 	}
 	const compared = await withProgress(t('Reading {0}', basename(path)), async ({ signal }) => {
 		const baseline = await readBaseline(path, { signal, bug: error => app.log.bug(error) });
-		chosenBaselines.set(key, baseline);
+		// These have no next diagnosis.
+		if (kind !== 'recording' && kind !== 'import') {
+			chosenBaselines.set(key, baseline);
+		}
 		const states = { baseline, usesKept: false };
 		return isPolled(run) ? run : compareWithEarlier({ ...run, report: run.judged }, states, leadSources, signal);
 	});
