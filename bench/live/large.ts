@@ -1,3 +1,5 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { rowOf, webviewOf } from '../../test/e2e/workbench.ts';
 import type { KubeApiServer } from '../../test/support/kube-apiserver.ts';
@@ -5,10 +7,19 @@ import { controlPlaneOf } from '../../test/support/quorum-kubernetes.ts';
 import { nodes } from '../large-cluster.ts';
 import { Activity, ownNode, ownPod, perHour } from './activity.ts';
 import type { MeasuredWindow } from './measured-window.ts';
-import { makeCrashingPod, makeLease, makeNode, makePod, makeRunningCluster } from './running-cluster.ts';
+import {
+	makeCrashingPod,
+	makeDeployment,
+	makeLease,
+	makeNode,
+	makePod,
+	makeRunningCluster,
+} from './running-cluster.ts';
 
 /** Unchanged facts are judged again each minute, so a shorter time would have that work by chance. */
 const idleSeconds = 120;
+/** The live view stores its first state when it has read all details, which can take a sampling window. */
+const keepingSeconds = 120;
 const memorySamples = 4;
 const controlPlanes = ['cp-1', 'cp-2', 'cp-3'];
 
@@ -32,7 +43,9 @@ export async function measureLarge(
 	const idle = activity.run(['renewals', 'heartbeats'], 1, () => isIdleOver);
 	try {
 		await reportBlocks(window, 'loading', () => open(window));
+		await reportBlocks(window, 'keeping', () => awaitKeptState(window));
 		await reportBlocks(window, 'changes', () => measureChanges(window, activity, kubeletPort));
+		await reportBlocks(window, 'comparing', () => measureComparison(window, activity));
 		await measureSearch(window);
 		const percent = await window.measureIdle(idleSeconds);
 		console.log(`idle for ${idleSeconds} s: ${percent.toFixed(1)} % of a core (goal: 3 %)`);
@@ -53,6 +66,32 @@ async function open(window: MeasuredWindow): Promise<void> {
 		.click();
 	await webviewOf(window.window).locator('h1').waitFor({ timeout: 60_000 });
 	await setTimeout(5000);
+}
+
+/** Without a stored state, the later phases would compare nothing. */
+async function awaitKeptState({ stateHome }: MeasuredWindow): Promise<void> {
+	const isOfLarge = (file: string): boolean => readFileSync(file, 'utf8').includes('"name":"deployments"');
+	for (let seconds = 0; seconds < keepingSeconds; seconds++) {
+		if (globSync(join(stateHome, 'quorum', 'states', '*', '*.json')).some(isOfLarge)) return;
+		await setTimeout(1000);
+	}
+	console.error(`The live view stored no state within ${keepingSeconds} s.`);
+	process.exitCode = 1;
+}
+
+/** The cluster has no ReplicaSets, so only a stored state has the old value. */
+async function measureComparison(window: MeasuredWindow, activity: Activity): Promise<void> {
+	const started = performance.now();
+	await activity.write([makeDeployment(ownPod, 30), makeCrashingPod(ownPod)]);
+	const change = webviewOf(window.window).locator('#lead-change', { hasText: `app-${ownPod}, ` });
+	try {
+		await change.filter({ hasText: 'minReadySeconds' }).waitFor({ timeout: 60_000 });
+		console.log(`the change before a crash: shown after ${((performance.now() - started) / 1000).toFixed(1)} s`);
+	} catch (error) {
+		console.error(`The page does not show the change: ${String(error)}`);
+		process.exitCode = 1;
+	}
+	await window.timeUntilShown(/15 failing/, () => activity.write([makePod(ownPod)]));
 }
 
 async function measureChanges(window: MeasuredWindow, activity: Activity, kubeletPort: number): Promise<void> {

@@ -9,12 +9,15 @@ import { freePort } from '../../test/support/ports.ts';
 /** A window with the installed VSIX, and with a second extension that measures the extension host. */
 export class MeasuredWindow {
 	readonly window: BrowserWindow;
+	/** The folder in which the window stores states. */
+	readonly stateHome: string;
 	readonly #port: number;
 	/** The folder for a CPU profile of each phase. */
 	readonly #profiles: string | undefined;
 
-	private constructor(window: BrowserWindow, port: number, profiles: string | undefined) {
+	private constructor(window: BrowserWindow, stateHome: string, port: number, profiles: string | undefined) {
 		this.window = window;
+		this.stateHome = stateHome;
 		this.#port = port;
 		this.#profiles = profiles;
 	}
@@ -25,9 +28,10 @@ export class MeasuredWindow {
 		await packFolder(join(import.meta.dirname, 'host-probe'), otherVsix, 'local');
 		// The search for open ports is VS Code's own work, which only a remote window does.
 		const settings = { 'remote.autoForwardPorts': false };
-		const window = await startWindow({ workspace, otherVsix, settings, env: { ...env, PROBE_PORT: String(port) } });
+		const own = { PROBE_PORT: String(port), XDG_STATE_HOME: join(dir, 'state') };
+		const window = await startWindow({ workspace, otherVsix, settings, env: { ...env, ...own } });
 		await openView(window);
-		return new MeasuredWindow(window, port, profiles);
+		return new MeasuredWindow(window, own.XDG_STATE_HOME, port, profiles);
 	}
 
 	/** Expands or collapses a row. */

@@ -91,24 +91,33 @@ export function makeEvent(index: number, podIndex: number, generation = 0): Stor
 	return store('events', 'v1', 'Event', metadata, { ...fields, involvedObject, type, reason, message, lastTimestamp });
 }
 
-function* makeApp(index: number): Generator<Stored> {
+/** `minReadySeconds` is a field that a person can change without a rollout. */
+export function makeDeployment(index: number, minReadySeconds = 0): Stored {
 	const named = nameApp(index);
 	const [labels, replicas] = [{ app: named.name }, runningPods / apps];
 	const ready = isCrashing(index) ? 0 : replicas;
 	const { nodeName: _, ...spec } = makePod(index)[1].spec;
 	const template = { metadata: { labels }, spec: { ...spec, volumes: spec.volumes.slice(0, 1) } };
 	const conditions = [{ type: 'Progressing', status: 'True', reason: 'NewReplicaSetAvailable' }];
+	const generation = minReadySeconds === 0 ? 1 : 2;
 	const counts = { replicas, updatedReplicas: replicas, readyReplicas: ready, availableReplicas: ready };
-	yield store(
+	return store(
 		'deployments',
 		'apps/v1',
 		'Deployment',
-		{ ...named, generation: 1 },
+		{ ...named, uid: makeUid(5, index), generation },
 		{
-			spec: { replicas, selector: { matchLabels: labels }, template },
-			status: { observedGeneration: 1, ...counts, conditions },
+			spec: { replicas, minReadySeconds, selector: { matchLabels: labels }, template },
+			status: { observedGeneration: generation, ...counts, conditions },
 		},
 	);
+}
+
+function* makeApp(index: number): Generator<Stored> {
+	const named = nameApp(index);
+	const [labels, replicas] = [{ app: named.name }, runningPods / apps];
+	const ready = isCrashing(index) ? 0 : replicas;
+	yield makeDeployment(index);
 	yield store('configmaps', 'v1', 'ConfigMap', named, { data: { 'config.yaml': 'level: info' } });
 	const ports = [{ name: 'http', port: 80, targetPort: 8080 }];
 	yield store('services/specs', 'v1', 'Service', named, { spec: { clusterIP: 'None', selector: labels, ports } });
