@@ -97,11 +97,13 @@ export function isVersionLabel(value: string): boolean {
 
 /** Compares values after kubeadm's normalization: `v` prefix, full durations, port of the API server. */
 export function isEqualField(path: string, inFile: string, running: string | undefined): boolean {
-	if (running === undefined || inFile === running) {
-		return inFile === running;
+	if (running === undefined) {
+		// kubeadm leaves out such a switch if it is off.
+		return inFile === 'false' && /\.extraVolumes\..+\.readOnly$|^(?:dns|proxy)\.disabled$/.test(path);
 	}
 	const duration = goDuration(inFile);
 	return (
+		inFile === running ||
 		(path === 'kubernetesVersion' && `v${inFile}` === running) ||
 		(path === 'controlPlaneEndpoint' && running.startsWith(`${inFile}:`)) ||
 		(duration !== undefined && duration === goDuration(running))

@@ -50,6 +50,14 @@ const file = (version: string, ...lines: readonly string[]) =>
 	[`apiVersion: kubeadm.k8s.io/${version}`, 'kind: ClusterConfiguration', ...lines, ''].join('\n');
 
 describe('kubernetes/kubeadm-file-differs', () => {
+	it('takes a writable volume for the same, although kubeadm does not store "readOnly: false"', () => {
+		const withVolume = (more: string) =>
+			kept.replace('apiVersion:', `  extraVolumes:\n  - {name: log, hostPath: /log, mountPath: /log${more}}\n$&`);
+		const count = (more: string) =>
+			findingsIn(check, factsAmong([{ path: 'kubeadm.yaml', text: withVolume(more) }], withVolume(''))).length;
+		assert.deepEqual([count(', readOnly: false'), count(', readOnly: true')], [0, 1]);
+	});
+
 	it('passes for the original file, regardless of defaults and formatting', () => {
 		const same = file(
 			'v1beta3',
