@@ -13,7 +13,7 @@ import {
 	isSetEverywhere,
 	type WrongDns,
 } from '../../kubernetes/analysis/dns-of-nodes.ts';
-import { kubeletConfigMap } from '../../kubernetes/analysis/kubelet-config-map.ts';
+import { kubeletConfigMap } from '../../kubernetes/analysis/kubeadm/kubelet-config-map.ts';
 import { nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { onObject } from '../../kubernetes/steps/object-steps.ts';
 

@@ -4,7 +4,7 @@ import { kubernetesFlag } from '../../config/schema/flags/kubernetes-flags.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
 import type { Flags } from '../../model/flags.ts';
-import { kubeletConfigMap } from './kubelet-config-map.ts';
+import { kubeletConfigMap } from './kubeadm/kubelet-config-map.ts';
 import { subjectOfObject } from './problem.ts';
 
 type KubeletFacts = Pick<Facts, 'nodes'> & Partial<Pick<Facts, 'kubeletAccess' | 'kubeadmConfig'>>;

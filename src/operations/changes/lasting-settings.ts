@@ -34,10 +34,6 @@ const lastingFlags: readonly Lasting[] = [
 	{ component: manager, flag: 'root-ca-file', topic: 'ca', usual: `${pki}/ca.crt` },
 ];
 
-export function isLastingFlag(component: string, flag: string): boolean {
-	return lastingFlags.some(each => each.component === component && each.flag === flag);
-}
-
 /** Why the old files could not undo the edits. A return to the value that the cluster has used is no such change. */
 export function findLastingChange(host: EditedHost, run: Run): string | undefined {
 	const changed = lastingFlags.find(each => isChanged(each, host) && !isReturn(each, host, run));

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
+import { showMasksAsHidden } from '../../base/masks.ts';
 import { namesOf } from '../../base/name-list.ts';
-import { removed } from '../../base/secrets.ts';
 import { yamlText } from '../../base/yaml-text.ts';
 import { keptObject } from '../../kubernetes/analysis/listed/kept-object.ts';
 import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts';
@@ -78,7 +78,7 @@ function findWait(object: KubeObject): number | undefined {
 	return Math.min(rolloutMs + pods * podMs, longestRolloutMs);
 }
 
-function printCalls(calls: readonly Call[], { file, context, node }: ApiRoute): string {
+export function printCalls(calls: readonly Call[], { file, context, node }: ApiRoute): string {
 	const flags = [
 		...(file === undefined ? [] : [`--kubeconfig=${file}`]),
 		...(context === undefined ? [] : [`--context=${context}`]),
@@ -99,8 +99,7 @@ function compare({ change, before, after }: TriedChange): FileDiff {
 		const { name, namespace } = change.object;
 		const metadata = { name, namespace, labels: shown?.metadata.labels };
 		const text = shown ? yamlText({ ...shown, metadata, status: undefined }) : '';
-		// In a diff, the usual mask would read as a part of the change.
-		return text.replaceAll(removed, '(hidden)');
+		return showMasksAsHidden(text);
 	};
 	return { name: objectLabel(change.object), before: show(before), after: show(after) };
 }

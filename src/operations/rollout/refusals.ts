@@ -2,12 +2,12 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
+import { findFixedTopic, type FixedTopic } from '../../config/kubeadm/changed-fields.ts';
 import { lowersSafety } from '../../host/changes/propose/safe-corrections.ts';
-import { isLastingFlag } from '../changes/lasting-settings.ts';
 import type { SettingChange } from './merge-settings.ts';
 import { isFlag, isSame, readSettings, valueOfFlag, type Setting, type Settings } from './settings.ts';
 
-type Topic = 'version' | 'subnets' | 'endpoint' | 'data' | 'certificates' | 'identity' | 'etcd' | 'drain' | 'other';
+type Topic = Exclude<FixedTopic, 'lasting'> | 'version' | 'other';
 
 function explain(topic: Topic): string {
 	return {
@@ -61,28 +61,8 @@ function show(setting: Setting | undefined): string {
 	return setting ? withoutSecretsIn(JSON.stringify(setting.value)) : t('not set');
 }
 
-/** Flags of the control plane and fields of the kubelet. `reviewEdits` refuses those that the old file could not undo. */
-const topicsOfSettings: Readonly<Record<string, readonly (readonly [RegExp, Topic])[]>> = {
-	etcd: [
-		[/^--(?:name|initial-cluster(?:-state|-token)?|initial-advertise-peer-urls|advertise-client-urls)$/, 'identity'],
-		[/^--(?:data|wal)-dir$/, 'data'],
-	],
-	'kube-apiserver': [
-		[/^--advertise-address$/, 'identity'],
-		[/^--secure-port$/, 'endpoint'],
-		[/^--etcd-servers(?:-overrides)?$/, 'etcd'],
-	],
-	'kube-controller-manager': [[/^--(?:cluster-cidr|service-cluster-ip-range|node-cidr-mask-size.*)$/, 'subnets']],
-	kubelet: [
-		[/^clusterDomain$/, 'subnets'],
-		[/^(?:providerID|containerRuntimeEndpoint)$/, 'identity'],
-		[/^authentication\.x509\.clientCAFile$/, 'certificates'],
-		[/^(?:cgroup(?:Driver|Root|sPerQOS)|(?:cpu|memory)ManagerPolicy|staticPodPath)$/, 'drain'],
-	],
-};
-
-function findTopic(component: string, key: string): Topic | undefined {
-	return topicsOfSettings[component]?.find(([keys]) => keys.test(key))?.[1];
+function findTopic(component: string, key: string): FixedTopic | undefined {
+	return isFlag(key) || component === 'kubelet' ? findFixedTopic(component, key.replace(/^--/, '')) : undefined;
 }
 
 /** Whether each node has its own value, whatever the configuration says. */
@@ -115,7 +95,8 @@ export function allowChanges(
 	);
 	for (const { key, to } of changes) {
 		const topic = findTopic(component, key);
-		if (topic) {
+		// `reviewEdits` refuses these, unless they return to the value that the cluster has used.
+		if (topic && topic !== 'lasting') {
 			const refusal = t('A rollout cannot change {0} of {1} on {2}.', key, component, host);
 			throw new ExpectedError(`${refusal} ${explain(topic)}`);
 		}
@@ -131,7 +112,6 @@ function mayBeLeftOutOnPurpose({ key, to }: SettingChange, real: Settings, compo
 	const isValue = isFlag(key) || component === 'kubelet';
 	return (
 		findTopic(component, key) !== undefined ||
-		isLastingFlag(component, key.replace(/^--/, '')) ||
 		(isValue && to !== undefined && lowersSafety(key, present && valueOfFlag(present), valueOfFlag(to)))
 	);
 }

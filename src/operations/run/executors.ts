@@ -14,7 +14,7 @@ import { objectExecutor } from './kubernetes/object-executor.ts';
 import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
-import { configExecutor } from './rollout/config-executor.ts';
+import { configExecutor } from './kubernetes/config-executor.ts';
 import { snapshotHostExecutor } from './ssh/snapshot-executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 

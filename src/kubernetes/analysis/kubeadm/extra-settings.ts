@@ -52,7 +52,8 @@ export function lacksSetting(pod: KubeObject, { component, kind, name, value }: 
 		case 'flag': {
 			const flags = flagsOf(pod);
 			// A script or a configuration file can set any flag.
-			const showsFlags = programOf(textOf(container, 'command', 0) ?? '') === component && !('config-file' in flags);
+			const [program = ''] = itemsOf(container, 'command');
+			const showsFlags = programOf(String(program)) === component && !('config-file' in flags);
 			return showsFlags && !(name in flags);
 		}
 		case 'variable':

@@ -11,7 +11,7 @@ import {
 	parseAddress,
 } from '../../analysis/applications/named-service.ts';
 import { dnsFacts, findConfiguredDns, findWrongDns } from '../../analysis/dns-of-nodes.ts';
-import { kubeletConfigMap } from '../../analysis/kubelet-config-map.ts';
+import { kubeletConfigMap } from '../../analysis/kubeadm/kubelet-config-map.ts';
 import type { Lists } from '../../analysis/lookup.ts';
 import { called, subjectOfObject } from '../../analysis/problem.ts';
 import { isFinished } from '../../analysis/recovery.ts';

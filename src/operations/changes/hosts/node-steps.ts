@@ -62,7 +62,7 @@ function titleOf({ work: { name, services, files, access, commands }, texts }: H
 			? t('Change {0} on {1}', paths, name)
 			: t('Change {0} on {1}, and restart {2}', paths, name, restarted);
 	}
-	if (commands.some(command => command.join(' ').startsWith('kubeadm init phase certs '))) {
+	if (commands.some(command => command[0] === 'kubeadm' && command.includes('certs'))) {
 		return restarted === ''
 			? t('Issue a new certificate on {0}', name)
 			: t('Issue a new certificate on {0}, and restart {1}', name, restarted);

@@ -2,7 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { hideSecrets } from '../../../host/mask/placeholders.ts';
+import { onObject } from '../../../kubernetes/steps/object-steps.ts';
 import { objectLabel, textOf } from '../../../model/kubernetes.ts';
+import { printCalls } from '../../changes/object-plan.ts';
 import type { ApiRoute } from '../../changes/object-step.ts';
 import type { ChangeContext, PreparedChanges } from '../../changes/request.ts';
 import { callMs } from '../../maintenance/parts.ts';
@@ -83,7 +85,7 @@ function planUpdate(
 	const { text } = toNewText(file.host, salt, { path: file.path, target: file.path, before, after });
 	const digests = { salt, before: digestOf(salt, before), after: digestOf(salt, after) };
 	const action: ConfigAction = { kind: 'config', route, ...config, ...digests, text };
-	const command = `kubectl -n kube-system edit configmap ${name}`;
+	const command = printCalls([onObject('edit', referenceOfConfig(name))], route);
 	const step: Step = {
 		id: `update-${name}`,
 		title: t('Update the ConfigMap {0}, so that upgrades and new nodes keep the change', name),

@@ -1,6 +1,8 @@
 import { ExpectedError } from '../../../base/errors.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
+import { localCommand } from '../../../base/shell/local-command.ts';
 import { runScript } from '../../../host/node/ask-host.ts';
 import { backupFolder } from '../../changes/hosts/node-action.ts';
 import { canResume } from '../../journal.ts';
@@ -35,7 +37,14 @@ export async function findInterrupted(logins: readonly NodeLogin[], text: string
 		return journal.plan;
 	}
 	const advice = journal
-		? t('Undo that plan with `quorum plan undo {0}`, or wait until the node has put the change back.', id)
+		? forFrontEnd({
+				commandLine: t(
+					'Wait until the node has put the change back, or undo that plan: {0}',
+					localCommand(['quorum', 'plan', 'undo', id, '--unlock']),
+				),
+				editor: t('Undo that plan, or wait until the node has put the change back.'),
+			})
 		: t('Wait until that plan has ended, or the node has put the change back.');
-	throw new ExpectedError(`${t('Plan {0} has changed {1}, and has not confirmed that yet.', id, host)} ${advice}`);
+	const fact = t('Plan {0} has changed {1}, and has not confirmed that yet.', id, host);
+	throw new ExpectedError(`${fact} ${advice}`);
 }

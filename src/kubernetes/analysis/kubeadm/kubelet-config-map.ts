@@ -1,4 +1,4 @@
-import type { ObjectReference } from '../../model/kubernetes.ts';
+import type { ObjectReference } from '../../../model/kubernetes.ts';
 
 /** kubeadm writes the configuration of each kubelet from it. */
 export const kubeletConfigMap: ObjectReference = {

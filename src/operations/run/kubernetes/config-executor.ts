@@ -6,11 +6,11 @@ import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import { patchOfConfig, type ConfigAction } from '../../rollout/config-step.ts';
 import { digestOf, toRealText } from '../changes/hosts/new-texts.ts';
-import { openRoute } from '../kubernetes/api-route.ts';
-import { confirmAccess } from '../kubernetes/executor.ts';
-import { changingManager, findWrite, sendWrite } from '../kubernetes/object-write.ts';
+import { openRoute } from './api-route.ts';
+import { confirmAccess } from './executor.ts';
+import { changingManager, findWrite, sendWrite } from './object-write.ts';
 import { planFile } from '../plan-file.ts';
-import { fileOfConfig, readConfigMap } from './config-maps.ts';
+import { fileOfConfig, readConfigMap } from '../rollout/config-maps.ts';
 
 /** Updates kubeadm's ConfigMaps, and puts them back from a private file in `folder`. Only the plan runner may use it. */
 export function configExecutor(
