@@ -56,3 +56,20 @@ export function joinSigns(failures: readonly Failure[]): string[] {
 export function hasFault(seen: ReadonlySet<string>, signs: readonly string[]): boolean {
 	return 2 * signs.filter(sign => seen.has(sign)).length > signs.length;
 }
+
+/**
+ * What a run with the signs `seen` lacked of a failure; undefined if nothing. Workloads with equal faults share a cause, so one
+ * that has begun to fail counts even beside many older ones. A new pod of an old one does not.
+ */
+export function findNewPart(failure: Failure, seen: ReadonlySet<string>): Failure | undefined {
+	if (!hasFault(seen, failure.signs)) {
+		return failure;
+	}
+	const findings = failure.findings.filter(finding => isOfWorkload(finding) && !seen.has(signOf(finding)));
+	const signs = [...new Set(findings.map(signOf))];
+	return signs.length > 0 ? { ...failure, findings, signs, texts: findings.map(({ message }) => message) } : undefined;
+}
+
+function isOfWorkload({ subject }: Finding): boolean {
+	return subject.kind === 'object' && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(subject.kindName);
+}

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { finish, yieldToEventLoop } from '../../base/node/yielding.ts';
 import { explain } from '../../engine/explain.ts';
-import { hasFault, listFailures, type Failure } from '../../engine/failures.ts';
+import { findNewPart, listFailures, type Failure } from '../../engine/failures.ts';
 import type { StateGroup, StateSummary } from '../../model/states/kept-state.ts';
 import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
@@ -151,14 +151,14 @@ function isEarlier({ summary }: StoredState, { name, readAt }: StateGroup): bool
 
 function listLacked(failures: readonly Failure[], { signs }: StateSummary): Failure[] {
 	const seen = new Set(signs);
-	return failures.filter(failure => !hasFault(seen, failure.signs));
+	return failures.flatMap(failure => findNewPart(failure, seen) ?? []);
 }
 
 /** The states without the most urgent fault that any state lacks, newest first. Real clusters are never free of faults. */
 function findStatesBefore(failures: readonly Failure[], stored: readonly StoredState[]): StoredState[] {
 	const states = stored.map(state => ({ state, seen: new Set(state.summary.signs) }));
-	for (const { signs } of failures) {
-		const without = states.filter(({ seen }) => !hasFault(seen, signs));
+	for (const failure of failures) {
+		const without = states.filter(({ seen }) => findNewPart(failure, seen));
 		if (without.length > 0) {
 			return without.map(({ state }) => state);
 		}

@@ -46,7 +46,9 @@ function findGuessedFault({ signs, putBack }: Guess, run: Pick<Run, 'report'>): 
 		throw new ExpectedError(t('A new diagnosis no longer shows the fault. No changes were made. Diagnose again.'));
 	}
 	const changes = putBack.changes.map(changeKey);
-	return { cause: '', because: because.replace(/[.。]$/, ''), changes, signs: failures[0]?.signs ?? [] };
+	// The same cause can have older faults, which the guess is not to cure.
+	const own = failures[0]?.signs.filter(sign => signs.includes(sign)) ?? [];
+	return { cause: '', because: because.replace(/[.。]$/, ''), changes, signs: own };
 }
 
 function describeGuess({ entry, putBack: { warning } }: Guess): string[] {
