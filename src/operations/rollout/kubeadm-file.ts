@@ -27,6 +27,12 @@ const ofOneRun = /^(?:Init|Join|Reset|Upgrade)Configuration$/;
 /** Throws `ExpectedError` unless the file has something to roll out. */
 export function readKubeadmFile({ name, text }: Pick<RolloutRequest, 'name' | 'text'>): KubeadmFile {
 	const [problem] = parseFile({ path: name, text, isWanted: true }).problems;
+	// Lint knows the usual reasons, such as a tab or a Markdown fence.
+	const errors = problem?.kind === 'invalid' ? listNewErrors([], [{ path: name, text }], {}) : [];
+	const syntax = errors.find(({ check }) => check === 'config/yaml-invalid');
+	if (syntax) {
+		throw new ExpectedError(describeError(syntax));
+	}
 	if (problem) {
 		const place = problem.line === undefined ? name : `${name}:${problem.line}`;
 		throw new ExpectedError(

@@ -19,7 +19,7 @@ describe('The file of a rollout', () => {
 		assert.throws(() => read(init), /own\.yaml has neither/);
 		assert.throws(() => read(''), /own\.yaml has neither/);
 		assert.throws(() => read(cluster, cluster), /more than one ClusterConfiguration/);
-		assert.throws(() => read(init, `${cluster}a: [\n`), /own\.yaml:\d+: the YAML is not valid/);
+		assert.throws(() => read(init, `${cluster}dns:\n\timageTag: v1\n`), /own\.yaml:9: .*\btab/i);
 	});
 
 	it('is refused for an error of lint, in its line, unless the cluster has it too or its document stays out', () => {
