@@ -4,7 +4,7 @@ import type { ObjectPatch } from '../../model/changes/object-change.ts';
 import { apiRouteShape } from '../changes/object-step.ts';
 
 /** Where kubeadm keeps each document, in kube-system. */
-export const configMaps = {
+export const kubeadmConfigMaps = {
 	cluster: { name: 'kubeadm-config', key: 'ClusterConfiguration' },
 	kubelet: { name: 'kubelet-config', key: 'kubelet' },
 } as const;

@@ -1,10 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { allNamesOf, namesOf } from '../../base/name-list.ts';
 import { flagFieldsOf } from '../../config/schema/flags/kubernetes-flags.ts';
+import type { NodeFlag } from '../../config/upgrade/keep-hand-flags.ts';
 import { componentIn, type Machine } from '../../host/analysis/machine.ts';
 import type { SettingChange } from './merge-settings.ts';
 import type { AllowedChanges } from './refusals.ts';
-import type { HandFlag } from './request.ts';
 import { readSettings } from './settings.ts';
 
 /** What a rollout finds in one file of a node. */
@@ -13,11 +13,11 @@ export interface MergedFile extends AllowedChanges {
 	readonly component: string;
 	readonly path: string;
 	/** The flags that stay although kubeadm would not write them. */
-	readonly handFlags: readonly Pick<HandFlag, 'name' | 'value'>[];
+	readonly handFlags: readonly Pick<NodeFlag, 'name' | 'value'>[];
 }
 
 /** One for all nodes that have the same value. */
-export function listHandFlags(files: readonly MergedFile[]): HandFlag[] {
+export function listHandFlags(files: readonly MergedFile[]): NodeFlag[] {
 	const all = files.flatMap(({ machine, component, handFlags }) =>
 		handFlags.map(flag => ({ ...flag, component, hosts: [machine.name] })),
 	);

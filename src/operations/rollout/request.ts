@@ -1,3 +1,4 @@
+import type { NodeFlag } from '../../config/upgrade/keep-hand-flags.ts';
 import type { Plan } from '../plan.ts';
 
 /** A kubeadm file that the user wants a cluster to run with. */
@@ -9,22 +10,13 @@ export interface RolloutRequest {
 	readBeside(name: string): Promise<string | undefined>;
 }
 
-/** A flag that nodes have and the configuration lacks, or has with another value. A rollout leaves it. */
-export interface HandFlag {
-	readonly component: string;
-	/** Without dashes. */
-	readonly name: string;
-	/** It can be a secret, and is never stored. */
-	readonly value: string;
-	readonly hosts: readonly string[];
-}
-
 export interface Rollout {
 	/** Undefined if there is nothing to change. */
 	readonly plan: Plan | undefined;
 	/** The plan is an interrupted rollout of the same file, whose last change is not confirmed yet. */
 	readonly isResumed?: true;
-	readonly handFlags: readonly HandFlag[];
+	/** They stay. Their values can be secrets, and are never stored. */
+	readonly handFlags: readonly NodeFlag[];
 	/** What the rollout leaves as it is. A plan also has these among its notes. */
 	readonly notes: readonly string[];
 }

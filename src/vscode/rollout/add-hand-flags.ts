@@ -1,7 +1,6 @@
 import { window, type Uri } from 'vscode';
 import { t } from '../../base/localize.ts';
-import { keepHandFlags } from '../../config/upgrade/keep-hand-flags.ts';
-import type { HandFlag } from '../../operations/rollout/request.ts';
+import { keepHandFlags, type NodeFlag } from '../../config/upgrade/keep-hand-flags.ts';
 import { hasControlPlaneRole } from '../../procedures/find-place.ts';
 import type { App } from '../app.ts';
 import { demandCluster } from '../objects/read-cluster.ts';
@@ -13,13 +12,13 @@ import { applyAndShow, prepareEdits, readKubeadmDocument } from './kubeadm-docum
 import { readNodes } from './rollout-nodes.ts';
 
 /** The button that adds to the kubeadm file what was added by hand on the nodes. If it cannot, the plan stays as it is. */
-export function handFlagsButton(app: App, part: PlanPart, source: Uri, flags: readonly HandFlag[]): Button {
+export function handFlagsButton(app: App, part: PlanPart, source: Uri, flags: readonly NodeFlag[]): Button {
 	const failed = { command: 'quorum.rollOut', args: [source, part.key] };
 	const press = () => void addHandFlags(app, part, source, flags).catch(error => showError(app, error, failed));
 	return { label: t('Add to extraArgs'), isRepeatable: true, press };
 }
 
-async function addHandFlags(app: App, part: PlanPart, source: Uri, flags: readonly HandFlag[]): Promise<void> {
+async function addHandFlags(app: App, part: PlanPart, source: Uri, flags: readonly NodeFlag[]): Promise<void> {
 	const nodes = await readNodes(app, await demandCluster(app, part.key));
 	if (!nodes || !part.isOpen) {
 		return;

@@ -2,13 +2,11 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readSystemConfig } from '../../kubernetes/analysis/upgrade/node-settings.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
-
-/** By ConfigMap, the key of its configuration. */
-export const configurationKeys = { 'kubeadm-config': 'ClusterConfiguration', 'kubelet-config': 'kubelet' };
+import { kubeadmConfigMaps } from '../../operations/rollout/config-step.ts';
 
 /** kubeadm's configurations as one file, exactly as the ConfigMaps have them. Throws `ExpectedError` if one is missing. */
 export function writeConfigurationFile(context: string, configMaps: readonly KubeObject[]): string {
-	const documents = Object.entries(configurationKeys).map(([name, key]) => {
+	const documents = Object.values(kubeadmConfigMaps).map(({ name, key }) => {
 		const text = readSystemConfig(configMaps, name, key)?.replace(/^---[ \t]*\n/, '') ?? '';
 		if (text.trim() === '') {
 			throw new ExpectedError(

@@ -2,16 +2,17 @@ import { Position, Range, window, workspace, WorkspaceEdit, type Uri } from 'vsc
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
+import { kubeadmConfigMaps } from '../../operations/rollout/config-step.ts';
 import type { App } from '../app.ts';
 import { chooseContext } from '../kubernetes/choose-context.ts';
 import { readWithProgress } from '../objects/read-cluster.ts';
-import { configurationKeys, nameConfigurationFile, writeConfigurationFile } from './configuration-file.ts';
+import { nameConfigurationFile, writeConfigurationFile } from './configuration-file.ts';
 import { openUntitled } from './documents.ts';
 import { tieToContext } from './ties.ts';
 
 const configMaps = {
 	...kubernetesResources.configMaps,
-	only: { namespace: 'kube-system', names: Object.keys(configurationKeys) },
+	only: { namespace: 'kube-system', names: Object.values(kubeadmConfigMaps).map(({ name }) => name) },
 };
 
 /** Opens kubeadm's configuration of a context as a new file that belongs to it. Writes nothing to the disk. */

@@ -9,7 +9,7 @@ import type { ApiRoute } from '../../changes/object-step.ts';
 import type { ChangeContext, PreparedChanges } from '../../changes/request.ts';
 import { callMs } from '../../maintenance/parts.ts';
 import type { FileDiff, Step } from '../../plan.ts';
-import { configMaps, patchOfConfig, referenceOfConfig, type ConfigAction } from '../../rollout/config-step.ts';
+import { kubeadmConfigMaps, patchOfConfig, referenceOfConfig, type ConfigAction } from '../../rollout/config-step.ts';
 import type { Configuration } from '../../rollout/kubeadm-file.ts';
 import { digestOf, toNewText } from '../changes/hosts/new-texts.ts';
 import { withLiveObjects } from '../changes/prepare-objects.ts';
@@ -38,8 +38,8 @@ export async function readConfigMap(
 
 export function readConfigMaps(context: ChangeContext): Promise<StoredConfigs> {
 	return withLiveObjects(context, async live => ({
-		cluster: await readConfigMap(configMaps.cluster, live),
-		kubelet: await readConfigMap(configMaps.kubelet, live),
+		cluster: await readConfigMap(kubeadmConfigMaps.cluster, live),
+		kubelet: await readConfigMap(kubeadmConfigMaps.kubelet, live),
 	}));
 }
 
