@@ -26,7 +26,8 @@ describe('A rollout to three control planes and a worker', function () {
 	const argsOf = (flags: string, hosts = cluster.hosts) =>
 		`apply kubeadm.yaml ${flags} --timeout=20s --ssh-config=${machines.sshConfig} --ssh ${hosts.map(({ name }) => name).join(' ')}`;
 	const onAll = (script: string, hosts = cluster.controlPlanes) => Promise.all(hosts.map(host => host.run(script)));
-	const readFiles = () => onAll(`cat /etc/kubernetes/manifests/* ${paths.kubeletConfig}`);
+	const readFiles = () =>
+		onAll(`cd /etc/kubernetes; ls -A pki manifests; cat manifests/* pki/apiserver.* ${paths.kubeletConfig}`);
 	/** For each host, the process of each program. */
 	const readPids = async () =>
 		(await onAll(programs.map(name => `echo $(pgrep ^${name})`).join('\n'), cluster.hosts)).map(text =>
@@ -110,12 +111,20 @@ describe('A rollout to three control planes and a worker', function () {
 	});
 
 	it('puts the first node back if its API server stops, and touches no other', async () => {
-		// Lint cannot know what is in that file.
-		await writeFile(config =>
-			addFlags(config.apiServer, { 'audit-policy-file': '/etc/kubernetes/pki/ca.crt', 'audit-log-path': '-' }),
-		);
+		await writeFile(config => {
+			// Lint cannot know what is in that file.
+			addFlags(config.apiServer, { 'audit-policy-file': '/etc/kubernetes/pki/ca.crt', 'audit-log-path': '-' });
+			addFlags(config.apiServer, { 'tracing-config-file': '/etc/kubernetes/pki/tracing.yaml' });
+			config.apiServer.certSANs = [newName];
+		});
+		const tracing = { apiVersion: 'apiserver.config.k8s.io/v1beta1', kind: 'TracingConfiguration' };
+		writeFileSync(join(folder, 'tracing.yaml'), stringify(tracing));
 		const [files, configMaps, pids] = await Promise.all([readFiles(), readConfigMaps(), readPids()]);
 		const output = await quorum(argsOf(consent));
+		assert.match(
+			output,
+			/Issue a new certificate on cp-1: done[^]*tracing\.yaml.* on cp-1, and restart kube-apiserver: done/,
+		);
 		assert.match(output, /kube-apiserver on cp-1 exited after its start\. Its error: .*audit policy/);
 		assert.match(output, /The old state was put back\.\nexit 1/);
 		assert.deepEqual([await readFiles(), await readConfigMaps()], [files, configMaps]);
@@ -142,6 +151,16 @@ describe('A rollout to three control planes and a worker', function () {
 		const [, undo] = /To put the other nodes back too, run: quorum (.*) --unlock/.exec(output) ?? assert.fail(output);
 		assert.doesNotMatch(await quorum(`${undo} ${consent}`), /exit \d/);
 		assert.deepEqual(await readFiles(), files);
+	});
+
+	it('updates only the ConfigMap if the nodes have the setting, and undoes that', async () => {
+		await writeFile(config => (config.apiServer.certSANs = ['kubernetes.default']));
+		const [files, configMaps] = await Promise.all([readFiles(), readConfigMaps()]);
+		const output = await quorum(argsOf(consent));
+		const [, undo] = /To undo, run: quorum (.*) --unlock/.exec(output) ?? assert.fail(output);
+		assert.deepEqual(parse((await readConfigMaps())[0]).apiServer.certSANs, ['kubernetes.default']);
+		assert.doesNotMatch(await quorum(`${undo} ${consent}`), /exit \d/);
+		assert.deepEqual([await readFiles(), await readConfigMaps()], [files, configMaps]);
 	});
 
 	it('rolls out an audit log, a quota, a SAN and maxPods, although it is killed in between', async () => {
