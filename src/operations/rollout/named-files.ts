@@ -1,4 +1,4 @@
-import { hostPathOf, type Mount } from '../../base/host-paths.ts';
+import { absolutePath, hostPathOf, type Mount } from '../../base/host-paths.ts';
 import type { HostState } from '../../model/host.ts';
 import { fieldIn, valueOfFlag, type Settings } from './settings.ts';
 
@@ -50,7 +50,7 @@ function listMounts(manifest: Settings): Mount[] {
 		const volume = manifest.get(`volumes ${String(fieldIn(value, 'name'))}`)?.value;
 		const folder = fieldIn(fieldIn(volume, 'hostPath'), 'path');
 		return {
-			path: String(fieldIn(value, 'mountPath')).replace(/(?<=.)\/+$/, ''),
+			path: absolutePath(String(fieldIn(value, 'mountPath'))),
 			hostPath: typeof folder === 'string' ? `${folder}/${String(fieldIn(value, 'subPath') ?? '')}` : undefined,
 		};
 	});
