@@ -103,7 +103,9 @@ describe('A worker whose kubelet has stopped @ci', () => {
 			endpointSlices: without(endpointSlices),
 		};
 		await window.poll({ ...outside, ...moved });
-		assert.deepEqual(window.entries, ['the kubelet on worker-1 has stopped reporting']);
+		assert.deepEqual(window.entries, [
+			'Pods of 4 Deployments in 2 namespaces are missing because the kubelet on worker-1 has stopped reporting.',
+		]);
 		assert.deepEqual(window.state.course.resolved, []);
 	});
 
