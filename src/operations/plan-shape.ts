@@ -129,8 +129,8 @@ export const planShape = v.object({
 	diffs: v.exactOptional(v.array(fileDiff)),
 	/** Only in a plan of changes, and in its undo. */
 	diagnosis: v.exactOptional(planDiagnosisShape),
-	/** Only in a rollout: the hash of its file, salted with the ID. */
-	rollout: v.exactOptional(text),
+	/** Only in a rollout: the names of the files beside its kubeadm file, and the hash of them all, salted with the ID. */
+	rollout: v.exactOptional(v.object({ beside: v.array(text), digest: text })),
 	/** The ID of the plan whose changes this one takes back. */
 	undoes: v.exactOptional(text),
 	steps: v.array(step),

@@ -13,7 +13,8 @@ export function planSummary({ title, cluster, notes, diffs = [], steps, losses }
 		title,
 		t('Cluster: {0}', clusterLabel(cluster)),
 		'',
-		...clipped(notes, maxNotes),
+		// Diffs need more than one screen anyway, and a warning about them must not be cut off.
+		...clipped(notes, diffs.length > 0 ? Infinity : maxNotes),
 		...diffs.flatMap(diff => ['', diff.name, ...diffLines(diff).map(({ mark, text }) => `${mark} ${text}`)]),
 		'',
 		t('Steps'),
@@ -29,6 +30,6 @@ function clipped(sentences: readonly string[], most: number): string[] {
 	const more = sentences.length - most;
 	return [
 		...sentences.slice(0, more === 1 ? most + 1 : most).map(sentence => `- ${sentence}`),
-		...(more > 1 ? [`- ${t('{0} more lines: see the full plan.', more)}`] : []),
+		...(more > 1 ? [`- ${t('{0} more {0|line|lines}: see the full plan.', more)}`] : []),
 	];
 }

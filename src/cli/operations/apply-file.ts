@@ -8,7 +8,7 @@ import type { ChangeTarget } from '../../operations/changes/request.ts';
 import { hostSecretsOf } from '../../operations/changes/route.ts';
 import { canUndo } from '../../operations/changes/undo-plan.ts';
 import type { Plan } from '../../operations/plan.ts';
-import type { RolloutRequest } from '../../operations/rollout/request.ts';
+import { describeNoChange, type RolloutRequest } from '../../operations/rollout/request.ts';
 import { maxFileBytes } from '../../operations/run/changes/node-file.ts';
 import { findJournal } from '../../operations/run/journals.ts';
 import { planRollout } from '../../operations/run/rollout/plan-rollout.ts';
@@ -27,15 +27,17 @@ export async function applyFile(path: string, flags: ApplyFlags): Promise<number
 	const request: RolloutRequest = {
 		name: path,
 		text: await readText(path, limits),
-		readBeside: name => readTextIfExists(join(dirname(path), name), limits),
+		// Through a link, a repository could send any file of the user to the nodes.
+		readBeside: name => readTextIfExists(join(dirname(path), name), { ...limits, within: dirname(path) }),
 	};
 	const target = await chooseTarget(flags);
 	const terminal = terminalHost();
 	notify(t('Comparing {0} with the cluster.', path));
-	const { plan, isResumed, notes } = await uninterrupted(terminal, () => planRollout(request, target, terminal.signal));
+	const rollout = await uninterrupted(terminal, () => planRollout(request, target, terminal.signal));
+	const { plan, isResumed } = rollout;
 	if (!plan) {
-		await printLines([t('Nothing to change: the cluster already has this configuration.'), ...notes]);
-		return 0;
+		await printLines(describeNoChange(rollout));
+		return rollout.isIncomplete ? 1 : 0;
 	}
 	if (isResumed) {
 		notify(t('Plan {0} was interrupted while it rolled out this file. Resuming it.', plan.id));

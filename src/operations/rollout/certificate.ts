@@ -11,6 +11,8 @@ import type { Settings } from './settings.ts';
 export interface NewCertificate {
 	/** Missing if the node keeps its certificate. */
 	readonly change?: CredentialChange;
+	/** It lacks a name of the configuration, and cannot be issued. */
+	readonly isSkipped?: true;
 	readonly notes: readonly string[];
 }
 
@@ -29,7 +31,7 @@ export function planCertificate(node: NodeInCluster, old: Settings, wanted: Sett
 	const dropped = before.filter(each => present.includes(each) && !after.includes(each));
 	const notes =
 		dropped.length > 0
-			? [t('The certificates stay valid for {0}, because clients may use it.', allNamesOf(dropped))]
+			? [t('The certificates stay valid for {0}, so that no client is locked out.', allNamesOf(dropped))]
 			: [];
 	if (added.length === 0) {
 		return { notes };
@@ -43,7 +45,7 @@ export function planCertificate(node: NodeInCluster, old: Settings, wanted: Sett
 		);
 		// A name that the node has only missed must not block all other changes.
 		if (added.every(each => before.includes(each))) {
-			return { notes: [...notes, reason] };
+			return { isSkipped: true, notes: [...notes, reason] };
 		}
 		throw new ExpectedError(reason);
 	}

@@ -1,32 +1,18 @@
+import { mergeSwitches } from './merge-switches.ts';
+import type { Reason, Rendered, SettingChange } from './setting-change.ts';
 import { isSame, type Setting, type Settings } from './settings.ts';
-
-/** What kubeadm writes for one file. */
-export interface Rendered {
-	/** With the configuration that the cluster has. */
-	readonly old: Settings;
-	readonly wanted: Settings;
-	/** With none of the user's settings. */
-	readonly plain: Settings;
-}
-
-/**
- * `changed`: the user has changed it. `replaced`: so, and the node had a value of its own. `missed`: the cluster's configuration
- * already has it, and the node still has what kubeadm writes without it.
- */
-export type Reason = 'changed' | 'replaced' | 'missed';
-
-export interface SettingChange {
-	readonly key: string;
-	/** Undefined to remove it. */
-	readonly to: Setting | undefined;
-	readonly reason: Reason;
-}
 
 /** What a real file needs, so that it has the difference between the old and the wanted configuration. All else stays. */
 export function mergeSettings(real: Settings, rendered: Rendered): SettingChange[] {
 	const keys = new Set([...rendered.wanted.keys(), ...rendered.old.keys(), ...rendered.plain.keys()]);
 	return [...keys].flatMap(key => {
-		const reason = findReason(real.get(key), key, rendered);
+		const present = real.get(key);
+		const isEdited = !isSame(rendered.old.get(key), rendered.wanted.get(key));
+		const merged = present && isEdited ? mergeSwitches(present, rendered) : undefined;
+		if (merged) {
+			return merged;
+		}
+		const reason = findReason(present, key, rendered);
 		return reason ? [{ key, to: rendered.wanted.get(key), reason }] : [];
 	});
 }

@@ -3,7 +3,7 @@ import { allNamesOf, namesOf } from '../../base/name-list.ts';
 import { flagFieldsOf } from '../../config/schema/flags/kubernetes-flags.ts';
 import type { NodeFlag } from '../../config/upgrade/keep-hand-flags.ts';
 import { componentIn, type Machine } from '../../host/analysis/machine.ts';
-import type { SettingChange } from './merge-settings.ts';
+import type { SettingChange } from './setting-change.ts';
 import type { AllowedChanges } from './refusals.ts';
 import { readSettings } from './settings.ts';
 

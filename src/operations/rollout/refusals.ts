@@ -4,7 +4,7 @@ import { isPlaceholder } from '../../base/placeholder.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { findFixedTopic, type FixedTopic } from '../../config/kubeadm/changed-fields.ts';
 import { lowersSafety } from '../../host/changes/propose/safe-corrections.ts';
-import type { SettingChange } from './merge-settings.ts';
+import type { SettingChange } from './setting-change.ts';
 import { isFlag, isSame, readSettings, valueOfFlag, type Setting, type Settings } from './settings.ts';
 
 type Topic = Exclude<FixedTopic, 'lasting'> | 'version' | 'other';
@@ -15,7 +15,7 @@ function explain(topic: Topic): string {
 		subnets: t('Pods, Services and nodes keep the addresses and names that they have.'),
 		endpoint: t('The kubeconfigs of all nodes and users name the present endpoint.'),
 		data: t('etcd would start without its data. To move a member to another disk, replace it.'),
-		certificates: t('The nodes have their certificates and keys where and as kubeadm created them.'),
+		certificates: t('The existing certificates and keys would not be moved or reissued.'),
 		identity: t('Each node needs its own value.'),
 		etcd: t('The API servers would start with other data, or with none.'),
 		drain: t('Each node must be drained and prepared for it. Follow the Kubernetes documentation of this setting.'),

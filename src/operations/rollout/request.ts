@@ -1,3 +1,4 @@
+import { t } from '../../base/localize.ts';
 import type { NodeFlag } from '../../config/upgrade/keep-hand-flags.ts';
 import type { Plan } from '../plan.ts';
 
@@ -15,8 +16,18 @@ export interface Rollout {
 	readonly plan: Plan | undefined;
 	/** The plan is an interrupted rollout of the same file, whose last change is not confirmed yet. */
 	readonly isResumed?: true;
+	/** A setting of the file is not running, and the rollout leaves it so. */
+	readonly isIncomplete?: boolean;
 	/** They stay. Their values can be secrets, and are never stored. */
 	readonly handFlags: readonly NodeFlag[];
 	/** What the rollout leaves as it is. A plan also has these among its notes. */
 	readonly notes: readonly string[];
+}
+
+/** For a rollout without a plan. */
+export function describeNoChange({ isIncomplete, notes }: Rollout): string[] {
+	const result = isIncomplete
+		? t('No changes were made, and some settings in this file are not running.')
+		: t('Nothing to change: the cluster already has this configuration.');
+	return [result, ...notes];
 }

@@ -4,10 +4,10 @@ import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
-import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
+import { controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { isOfClusterApi } from '../../kubernetes/analysis/upgrade/node-settings.ts';
 import type { Facts } from '../../model/facts.ts';
-import { covers, textOf } from '../../model/kubernetes.ts';
+import { covers } from '../../model/kubernetes.ts';
 import { hasControlPlaneRole, isManagedCluster } from '../../procedures/find-place.ts';
 import { listAuthorities } from '../changes/cluster-of-run.ts';
 
@@ -72,9 +72,7 @@ export function demandNodes({ collected: { facts } }: Seen, scope: 'control-plan
 	if (stranger) {
 		throw new ExpectedError(t('{0} is not a node of this cluster.', stranger.name), { next: 'check-nodes' });
 	}
-	const withServer = controlPlanePods(pods?.objects ?? [], 'kube-apiserver').map(pod =>
-		textOf(pod, 'spec', 'nodeName'),
-	);
+	const withServer = controlPlanePods(pods?.objects ?? [], 'kube-apiserver').map(nodeNameOf);
 	const missing = nodes.objects
 		.filter(node => scope === 'all' || hasControlPlaneRole(node) || withServer.includes(node.metadata.name))
 		.map(({ metadata }) => metadata.name)

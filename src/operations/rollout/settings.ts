@@ -83,10 +83,12 @@ function listFlags(words: readonly string[], list: YamlPath): Setting[] {
 		if (name === undefined) {
 			return index === 0 ? [{ key: String(list.at(-1)), value: word, places: [placeOf(index)] }] : [];
 		}
+		// Kubernetes reads `--audit_log_path` as `--audit-log-path`.
+		const key = `--${name.replaceAll('_', '-')}`;
 		const next = words[index + 1];
 		return value === undefined && next !== undefined && !next.startsWith('-')
-			? [{ key: `--${name}`, value: [next], places: [placeOf(index), placeOf(index + 1)] }]
-			: [{ key: `--${name}`, value: [value ?? 'true'], places: [placeOf(index)] }];
+			? [{ key, value: [next], places: [placeOf(index), placeOf(index + 1)] }]
+			: [{ key, value: [value ?? 'true'], places: [placeOf(index)] }];
 	});
 }
 

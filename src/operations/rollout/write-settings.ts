@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { applyEdits, editsOf, parseFile } from '../../config/parse/index.ts';
 import type { YamlPath } from '../../model/finding.ts';
 import type { FixEdit } from '../../model/fix.ts';
-import type { SettingChange } from './merge-settings.ts';
+import type { SettingChange } from './setting-change.ts';
 import { isSame, readSettings, type Setting, type Settings } from './settings.ts';
 
 /** A real file. `name` is for messages. */

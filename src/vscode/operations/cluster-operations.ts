@@ -4,6 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { WorkspaceFile } from '../files/manifest-files.ts';
+import type { Need } from './applies-now.ts';
 
 /** Finds the files of the workspace that belong to the cluster. */
 type FindFiles = () => Promise<readonly WorkspaceFile[]>;
@@ -14,6 +15,7 @@ export interface Operation extends QuickPickItem {
 	readonly planKind?: string;
 	/** With it, Quorum logs in to the user's hosts, to download a snapshot that can only be saved on a node. */
 	readonly savesSnapshot?: boolean | undefined;
+	readonly needs?: Need;
 	plan(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined>;
 }
 
@@ -23,11 +25,16 @@ export function clusterOperations(): Operation[] {
 		{ label: t('Save a snapshot'), savesSnapshot: true, plan: state => planSnapshot(state) },
 		{ label: t('Defragment all members'), planKind: 'defragment', plan: state => defragment(state) },
 		{ label: t('Compact'), plan: planCompaction },
-		{ label: t('Free space and disarm the NOSPACE alarm'), savesSnapshot: true, plan: resolveNospace },
-		{ label: t('Disarm an alarm'), plan: disarm },
+		{ label: t('Free space'), savesSnapshot: true, plan: resolveNospace },
+		{ label: t('Disarm an alarm'), needs: 'alarm', plan: disarm },
 		{ label: t('Add a member'), plan: addMember },
-		{ label: t('Transfer leadership'), planKind: 'move-leader', plan: state => moveLeader(state) },
-		{ label: t('Cancel downgrade'), planKind: 'downgrade-cancel', plan: cancelDowngrade },
+		{
+			label: t('Transfer leadership'),
+			needs: 'other-voter',
+			planKind: 'move-leader',
+			plan: state => moveLeader(state),
+		},
+		{ label: t('Cancel downgrade'), needs: 'downgrade', planKind: 'downgrade-cancel', plan: cancelDowngrade },
 	];
 }
 
@@ -59,11 +66,11 @@ async function askText(options: InputBoxOptions): Promise<string | undefined> {
 	return window.showInputBox({ ...options, ignoreFocusOut: true });
 }
 
-/** Asks for a new quota only if the data fills the current one. Shows where workspace files set it. */
+/** Asks for a new quota only if nothing else helps. Shows where workspace files set it. */
 export async function resolveNospace(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined> {
-	const { mustCompact, nospacePlan } = await import('../../operations/maintenance/alarms.ts');
+	const { isQuotaTheWay, nospacePlan } = await import('../../operations/maintenance/alarms.ts');
 	const { newSnapshotPath, quotaPlaces } = await import('../../operations/run/maintenance.ts');
-	const text = mustCompact(state)
+	const text = isQuotaTheWay(state)
 		? await askText({
 				title: t('Free space'),
 				prompt: t('New space quota, such as 8GiB. Leave empty to keep the current quota.'),

@@ -3,7 +3,7 @@ import type { TextDocument } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { ChangeTarget } from '../../operations/changes/request.ts';
-import type { Rollout } from '../../operations/rollout/request.ts';
+import { describeNoChange, type Rollout } from '../../operations/rollout/request.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { planRollout } from '../../operations/run/rollout/plan-rollout.ts';
 import type { App } from '../app.ts';
@@ -51,11 +51,14 @@ export async function rollOut(
 		chooseHosts: async cluster =>
 			(hosts === withOtherHosts ? undefined : await readKnownHosts(app, cluster.key)) ?? askRolloutHosts(app, cluster),
 		async prepare(target, part) {
-			const { plan, isResumed = false, handFlags, notes } = await planDocument(document, name, target, part);
+			const rollout = await planDocument(document, name, target, part);
+			const { plan, isResumed = false, handFlags } = rollout;
 			const offers = handFlags.length > 0 ? [handFlagsButton(app, part, document.uri, handFlags)] : [];
 			if (!plan) {
-				const sentences = [t('Nothing to change: the cluster already has this configuration.'), ...notes];
-				part.end({ stage: 'completed', sentences }, offers);
+				part.end(
+					{ stage: rollout.isIncomplete ? 'stopped' : 'completed', sentences: describeNoChange(rollout) },
+					offers,
+				);
 			}
 			return plan && { plan, isResumed, offers };
 		},

@@ -44,9 +44,9 @@ describe('The difference that a rollout applies to the files of a node', functio
 		const request = { name: 'kubeadm.yaml', text, readBeside: async name => files[name] };
 		const compared = await compareConfigurations(present, readKubeadmFile(request), request.name, kubeadm);
 		const node = { machine: login.machine, others: [], facts: {} };
-		const { stages, files: merged } = await mergeNode(login, node, compared, new Beside(request));
+		const { stages, files: merged, isIncomplete } = await mergeNode(login, node, compared, new Beside(request));
 		const texts = Object.fromEntries(stages.flat().map(({ path, text: own }) => [path.slice(dir.length + 1), own]));
-		return { texts, notes: listNotes(merged).join('\n'), next: compared.next };
+		return { texts, notes: listNotes(merged).join('\n'), next: compared.next, isIncomplete };
 	}
 
 	before(async () => {
@@ -130,6 +130,16 @@ describe('The difference that a rollout applies to the files of a node', functio
 		assert.match(notes, /^Set by hand or by a patch, and left as it is: --max-wals of etcd on cp-1\.[^\n]*$/);
 	});
 
+	it('keeps and names an admission plugin that a person has added', async () => {
+		await install({});
+		edit('kube-apiserver', text => text.replace('=NodeRestriction', '$&,AlwaysPullImages'));
+		const apiServer = args({ 'enable-admission-plugins': 'NodeRestriction,DenyServiceExternalIPs' });
+		const { texts, notes, isIncomplete } = await merge([{ ...base, apiServer }]);
+		assert.match(texts['kube-apiserver.yaml'], /=NodeRestriction,DenyServiceExternalIPs,AlwaysPullImages\n/);
+		assert.match(notes, /^Set by hand or by a patch, and left as it is: --enable-admission-plugins /);
+		assert.equal(isIncomplete, false);
+	});
+
 	it('changes no node for a flag that moves from the nodes into extraArgs', async () => {
 		const cluster = { scheduler: args({ profiling: 'false' }) };
 		await install({}, {}, { cluster, kubelet: {} });
@@ -142,10 +152,11 @@ describe('The difference that a rollout applies to the files of a node', functio
 		const cluster = { scheduler: args({ 'bind-address': '0.0.0.0', v: '2' }) };
 		const kubelet = { maxPods: 150, readOnlyPort: 10_255 };
 		await install(cluster, kubelet, { cluster: {}, kubelet: {} });
-		const { texts, notes, next } = await merge([
+		const { texts, notes, next, isIncomplete } = await merge([
 			{ ...base, ...cluster },
 			{ ...kubeletBase, ...kubelet },
 		]);
+		assert.equal(isIncomplete, true);
 		assert.equal(
 			texts['kube-scheduler.yaml'].replace('    - --v=2\n', ''),
 			readFileSync(pathOf('kube-scheduler'), 'utf8'),

@@ -1,9 +1,11 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { isObject } from '../../../base/shapes.ts';
+import { isVersionLabel } from '../../../config/kubeadm/changed-fields.ts';
 import { yamlObjectOf } from '../../../host/etcd-setup.ts';
 import type { Configuration, KubeadmFile } from '../../rollout/kubeadm-file.ts';
-import { mergeSettings, type Rendered } from '../../rollout/merge-settings.ts';
+import { mergeSettings } from '../../rollout/merge-settings.ts';
+import type { Rendered } from '../../rollout/setting-change.ts';
 import { refuseFixedFields } from '../../rollout/refusals.ts';
 import { readSettings, type Settings } from '../../rollout/settings.ts';
 import { writeSettings } from '../../rollout/write-settings.ts';
@@ -46,7 +48,7 @@ export async function compareConfigurations(
 function withVersion(cluster: string, old: string, name: string): string {
 	const key = 'kubernetesVersion';
 	const own = readSettings(cluster, '').get(key)?.value;
-	if (own !== undefined && !/^(?:stable|latest)/.test(String(own))) {
+	if (own !== undefined && !isVersionLabel(String(own))) {
 		return cluster;
 	}
 	const settings = readSettings(old, '');

@@ -1,8 +1,10 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { TextChange } from '../../changes/request.ts';
+import type { Plan } from '../../plan.ts';
 import { encryptionFlag, hasOtherUse, type NamedFile } from '../../rollout/named-files.ts';
 import type { RolloutRequest } from '../../rollout/request.ts';
+import { digestOf } from '../changes/hosts/new-texts.ts';
 import { inFormOf } from '../changes/hosts/read-edits.ts';
 import { findRealFile } from '../changes/node-file.ts';
 import type { NodeLogin } from '../changes/node-login.ts';
@@ -38,11 +40,27 @@ export class Beside {
 		return text;
 	}
 
+	/** Stands for the kubeadm file and for those that were read so far. */
+	async identify(salt: string): Promise<NonNullable<Plan['rollout']>> {
+		const texts = await Promise.all(this.#texts.values());
+		return { beside: [...this.#texts.keys()], digest: digestOfFiles(salt, [this.#request.text, ...texts]) };
+	}
+
 	/** Those that were read so far. */
 	async list(): Promise<{ readonly path: string; readonly text: string }[]> {
 		const all = await Promise.all([...this.#texts].map(async ([path, text]) => ({ path, text: await text })));
 		return all.flatMap(({ path, text }) => (text === undefined ? [] : [{ path, text }]));
 	}
+}
+
+/** Whether the kubeadm file and those beside it are still as they were for a plan. */
+export async function hasSameFiles(request: RolloutRequest, { id, rollout }: Plan): Promise<boolean> {
+	const texts = await Promise.all((rollout?.beside ?? []).map(name => request.readBeside(name)));
+	return rollout?.digest === digestOfFiles(id, [request.text, ...texts]);
+}
+
+function digestOfFiles(salt: string, texts: readonly (string | undefined)[]): string {
+	return digestOf(salt, JSON.stringify(texts));
 }
 
 /** The changes that give a node the user's copies of these files. Throws `ExpectedError` if one is nowhere, or must not change. */

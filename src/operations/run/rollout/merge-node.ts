@@ -7,7 +7,8 @@ import type { NodeInCluster } from '../../../host/changes/kubeadm-settings.ts';
 import { hostFileName } from '../../../model/host.ts';
 import type { TextChange } from '../../changes/request.ts';
 import { planCertificate } from '../../rollout/certificate.ts';
-import { mergeSettings, type Rendered } from '../../rollout/merge-settings.ts';
+import { mergeSettings } from '../../rollout/merge-settings.ts';
+import type { Rendered } from '../../rollout/setting-change.ts';
 import { listNamedFiles } from '../../rollout/named-files.ts';
 import type { MergedFile } from '../../rollout/notes.ts';
 import { allowChanges, isOfNode } from '../../rollout/refusals.ts';
@@ -28,6 +29,8 @@ export interface MergedNode {
 	readonly stages: readonly (readonly HostChange[])[];
 	readonly files: readonly MergedFile[];
 	readonly notes: readonly string[];
+	/** The node still lacks a setting of the file afterward. */
+	readonly isIncomplete: boolean;
 }
 
 interface Merged {
@@ -63,6 +66,7 @@ export async function mergeNode(
 		stages: stages.filter(changes => changes.length > 0),
 		files: merged.map(({ file }) => file),
 		notes: certificate?.notes ?? [],
+		isIncomplete: certificate?.isSkipped === true || merged.some(({ file }) => file.skipped.length > 0),
 	};
 }
 
@@ -121,22 +125,23 @@ async function mergeFile(
 	}
 	const { changes, skipped } = allowChanges(mergeSettings(real, rendered), real, { component, host });
 	const text = writeSettings({ name, component, text: original }, changes, rendered.wanted);
-	const handFlags = listHandFlags(component, real, rendered.wanted, [...changes.map(({ key }) => key), ...skipped]);
+	const result = readSettings(text, component);
+	const handFlags = findOwnFlags(component, result, rendered.wanted, skipped);
 	return {
 		file: { machine, component, path, changes, skipped, handFlags },
 		changes: changes.length > 0 ? [{ kind: 'write-file', host, path, original, text }] : [],
-		result: readSettings(text, component),
+		result,
 	};
 }
 
-function listHandFlags(
+function findOwnFlags(
 	component: string,
 	real: Settings,
 	wanted: Settings,
-	handled: readonly string[],
+	skipped: readonly string[],
 ): MergedFile['handFlags'] {
 	return [...real.values()]
-		.filter(({ key }) => isFlag(key) && !isOfNode(component, key) && !handled.includes(key))
+		.filter(({ key }) => isFlag(key) && !isOfNode(component, key) && !skipped.includes(key))
 		.filter(setting => !isSame(setting, wanted.get(setting.key)) && !ofOneStart.test(setting.key.slice(2)))
 		.map(setting => ({ name: setting.key.slice(2), value: valueOfFlag(setting) }));
 }

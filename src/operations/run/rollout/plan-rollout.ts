@@ -12,7 +12,6 @@ import type { Rollout, RolloutRequest } from '../../rollout/request.ts';
 import { demandNodes, isControlPlane, listKubeadmNodes, refuseManaged } from '../../rollout/rollout-nodes.ts';
 import { readSettings } from '../../rollout/settings.ts';
 import { diagnoseTarget } from '../changes/diagnose-target.ts';
-import { digestOf } from '../changes/hosts/new-texts.ts';
 import { logInToNode, type NodeLogin } from '../changes/node-login.ts';
 import { prepareStages } from '../changes/prepare-hosts.ts';
 import { compareConfigurations } from './compare-configurations.ts';
@@ -33,7 +32,7 @@ export async function planRollout(
 	signal.throwIfAborted();
 	refuseManaged(run.collected.facts);
 	const logins = await Promise.all(listKubeadmNodes(run).map(({ name }) => logInToNode(target, run, name, signal)));
-	const interrupted = await findInterrupted(logins, request.text);
+	const interrupted = await findInterrupted(logins, request);
 	if (interrupted) {
 		return { plan: interrupted, isResumed: true, handFlags: [], notes: [] };
 	}
@@ -49,7 +48,7 @@ async function planNew(
 	context: ChangeContext,
 	createdAt: number,
 ): Promise<Rollout> {
-	const { name, text } = request;
+	const { name } = request;
 	const stored = await readConfigMaps(context);
 	const present = { cluster: stored.cluster.text, kubelet: stored.kubelet.text };
 	const version = String(readSettings(present.cluster, '').get('kubernetesVersion')?.value ?? '');
@@ -77,10 +76,10 @@ async function planNew(
 		prepared.length > 0
 			? {
 					...planOfTrials({ title, reasons: notes, prepared, createdAt }, context),
-					rollout: digestOf(context.planId, text),
+					rollout: await beside.identify(context.planId),
 				}
 			: undefined;
-	return { plan, handFlags: listHandFlags(files), notes };
+	return { plan, isIncomplete: nodes.some(node => node.isIncomplete), handFlags: listHandFlags(files), notes };
 }
 
 /** That of the first control plane node, if all have the cluster's version. */

@@ -7,9 +7,10 @@ import { runScript } from '../../../host/node/ask-host.ts';
 import { backupFolder } from '../../changes/hosts/node-action.ts';
 import { canResume } from '../../journal.ts';
 import type { Plan } from '../../plan.ts';
-import { digestOf } from '../changes/hosts/new-texts.ts';
+import type { RolloutRequest } from '../../rollout/request.ts';
 import type { NodeLogin } from '../changes/node-login.ts';
 import { findJournal } from '../journals.ts';
+import { hasSameFiles } from './copy-files.ts';
 
 /** Prints the name of each folder whose timer runs. After a reboot, only the file of a timer is left. */
 const script = `for timer in "$1"*/timer.*; do
@@ -18,9 +19,12 @@ done; :`;
 
 /**
  * A node puts back a change that its plan has not confirmed, and would do so behind the back of a new plan. Returns that plan if
- * it is a rollout of the same text that can be resumed. Otherwise throws `ExpectedError`.
+ * it is a rollout of the same files that can be resumed. Otherwise throws `ExpectedError`.
  */
-export async function findInterrupted(logins: readonly NodeLogin[], text: string): Promise<Plan | undefined> {
+export async function findInterrupted(
+	logins: readonly NodeLogin[],
+	request: RolloutRequest,
+): Promise<Plan | undefined> {
 	const found = await Promise.all(
 		logins.map(async ({ shell, machine }) => {
 			const folders = (await runScript(shell, script, [backupFolder({ planId: '' })])).match(/^[\w-]+/gm) ?? [];
@@ -33,7 +37,7 @@ export async function findInterrupted(logins: readonly NodeLogin[], text: string
 	}
 	const { id, host } = first;
 	const journal = others.every(other => other.id === id) ? await findJournal(stateFolder(), id) : undefined;
-	if (journal && canResume(journal) && journal.plan.rollout === digestOf(id, text)) {
+	if (journal && canResume(journal) && (await hasSameFiles(request, journal.plan))) {
 		return journal.plan;
 	}
 	const advice = journal

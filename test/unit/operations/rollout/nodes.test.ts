@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { Beside, hasSameFiles } from '../../../../src/operations/run/rollout/copy-files.ts';
 import { isInterruptedRollout } from '../../../../src/operations/journal.ts';
 import { demandNodes, listKubeadmNodes, refuseManaged } from '../../../../src/operations/rollout/rollout-nodes.ts';
 
@@ -37,10 +38,22 @@ describe('A plan of changes', () => {
 	it('is resumed only if it is a rollout that was killed before any step failed', () => {
 		const done = { kind: 'after', step: 'a', outcome: 'done' };
 		const isResumed = (plan, ...entries) => isInterruptedRollout({ plan, entries: [done, ...entries] });
-		assert.equal(isResumed({ rollout: 'hash' }), true);
+		assert.equal(isResumed({ rollout: { beside: [], digest: 'hash' } }), true);
 		assert.equal(isResumed({}), false);
 		for (const entry of [{ ...done, outcome: 'failed' }, { kind: 'end' }, { kind: 'undone' }]) {
-			assert.equal(isResumed({ rollout: 'hash' }, entry), false);
+			assert.equal(isResumed({ rollout: { beside: [], digest: 'hash' } }, entry), false);
 		}
+	});
+});
+
+describe('The files of an interrupted rollout', () => {
+	const request = (text, policy) => ({ name: 'kubeadm.yaml', text, readBeside: async () => policy });
+
+	it('are not the same after an edit of the kubeadm file, or of a file beside it', async () => {
+		const beside = new Beside(request('a', 'policy'));
+		await beside.read({ name: 'policy.yaml', flag: '--audit-policy-file' });
+		const plan = { id: 'plan', rollout: await beside.identify('plan') };
+		const requests = [request('a', 'policy'), request('b', 'policy'), request('a', 'other'), request('a', undefined)];
+		assert.deepEqual(await Promise.all(requests.map(each => hasSameFiles(each, plan))), [true, false, false, false]);
 	});
 });

@@ -31,6 +31,42 @@ describe('The settings of a node after a rollout', () => {
 		});
 	}
 
+	for (const [title, flag, real, old, wanted, result, reasons] of [
+		['keep their own gate beside a new one', 'feature-gates', 'A=true', '', 'B=true', 'B=true,A=true', ['changed']],
+		[
+			'keep their own gate if the file drops another',
+			'feature-gates',
+			'A=true,B=true',
+			'B=true',
+			'',
+			'A=true',
+			['changed'],
+		],
+		['get a gate as the file sets it', 'feature-gates', 'A=true,B=false', '', 'B=true', 'B=true,A=true', ['replaced']],
+		['need nothing if they have all gates', 'feature-gates', 'A=true,B=true', '', 'B=true', 'A=true,B=true', []],
+		['keep a controller that is turned off', 'controllers', 'job,-ttl', 'job', '-job', '-job,-ttl', ['changed']],
+		[
+			'keep no cipher suite that the file leaves out',
+			'tls-cipher-suites',
+			'WEAK',
+			'',
+			'STRONG',
+			'STRONG',
+			['replaced'],
+		],
+	]) {
+		it(title, () => {
+			const [a, b, c, text] = [real, old, wanted, result].map(value =>
+				pod('--a=default', ...(value ? [`--${flag}=${value}`] : [])),
+			);
+			assert.deepEqual(merge(a, b, c), { text, reasons });
+		});
+	}
+
+	it('have a flag once, however it is spelled', () => {
+		assert.equal(merge(pod('--log_path=/a'), pod('--log-path=/a'), pod('--log-path=/b')).text, pod('--log-path=/b'));
+	});
+
 	it('have a repeated flag as often as the file says, in place of one that is written as two words', () => {
 		const { text } = merge(pod('--a', 'one', '--z=1'), pod('--a=one'), pod('--a=one', '--a=two'));
 		assert.equal(text, pod('--a=one', '--a=two', '--z=1'));

@@ -46,7 +46,10 @@ export function toRealText(
 	const real = unstored.get(after) ?? (hasNewSecret(text) ? '' : restoreSecrets(file, text, present));
 	if (digestOf(salt, real) !== after) {
 		throw new ExpectedError(
-			t('The edit of {0} has a new secret, which Quorum does not store. Edit the file and save it again.', file.path),
+			t(
+				'The new text of {0} has a secret that Quorum does not store, so this plan cannot continue. Save the file or roll it out again.',
+				file.path,
+			),
 		);
 	}
 	return real;
