@@ -17,7 +17,8 @@ export const sizes = {
 	},
 	release: {
 		command: 'npm run test:release',
-		content: 'the slow tests, Wine, kine and the npm package, and allows no retry (root on Debian)',
+		content:
+			'the slow tests, Wine, kine, the npm package and short runs of the benchmarks, and allows no retry (root on Debian)',
 	},
 	lab: {
 		command: 'npm run test:lab',
@@ -39,7 +40,7 @@ const safetyFiles = inServers([
 	...['safe-recovery-api-server', 'safe-recovery-damaged', 'safe-recovery-histories', 'safe-recovery-unread'],
 	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
 ]);
-const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix']);
+const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix', 'put-back']);
 const walkFiles = ['test/e2e/walk.test.ts'];
 
 /** CI runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
@@ -136,6 +137,12 @@ export const suites = {
 	windows: { size: 'release', files: ['test/windows'], needs: { ...oneEtcd, wine: true } },
 	kine: { size: 'release', files: ['test/kine'], needs: { kine: true } },
 	fuzz: { size: 'release', files: ['test/fuzz'] },
+	benchmarks: {
+		size: 'release',
+		files: ['test/bench/benchmarks.test.ts'],
+		needs: { ...oneEtcd, ...browser, kubernetes: true },
+		alone: true,
+	},
 	// These build again, in this folder.
 	package: {
 		size: 'integration',
@@ -187,6 +194,12 @@ export const suites = {
 		files: ['window', 'rollout-window'].map(name => `test/drills/kubeadm/${name}.test.ts`),
 		needs: { namespaces: true, sshd: true, drillNodes: true, ...browser },
 		atOnce: 1,
+		alone: true,
+	},
+	'lab-benchmarks': {
+		size: 'lab',
+		files: ['test/bench/in-lab.test.ts'],
+		needs: { namespaces: true, sshd: true, drillNodes: true, cluster: true, strace: true },
 		alone: true,
 	},
 	'cluster-api': {

@@ -1,174 +1,67 @@
 import assert from 'node:assert/strict';
-import { existsSync, globSync } from 'node:fs';
-import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
-import { run } from '../../scripts/setup/exec.mjs';
-import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
-import kubeadmRoles from '../../src/kubernetes/analysis/roles/kubeadm-roles.json' with { type: 'json' };
-import { quorum } from '../support/command-line.ts';
-import { startKubeApiServer } from '../support/kube-apiserver.ts';
-import { nodeOf } from '../support/kubernetes-objects.ts';
-import { emptyState } from '../support/own-state.ts';
-import { playKubelet } from '../support/played-kubelet.ts';
-import { ServerProcess } from '../support/server-process.ts';
+import { installCluster } from '../drills/etcd/cluster.ts';
+import { pkiDir } from '../drills/etcd/shape.ts';
+import { Machines } from '../drills/machines.ts';
+import { until } from '../support/node-changes.ts';
 
-const secret = 'plain words of a passphrase';
-const shop = '/api/v1/namespaces/shop';
-const deployments = '/apis/apps/v1/namespaces/shop/deployments';
-const rbac = '/apis/rbac.authorization.k8s.io/v1';
-const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.js');
-const answerOnce = join(import.meta.dirname, '..', 'drills', 'answer-once.ts');
+describe('quorum fix with the state of a healthy etcd puts back', function () {
+	this.timeout(200_000);
+	const shape = { size: 3, version: '3.6', style: 'variables', hasTls: true, hasPasswords: false, hasNames: false };
+	let machines, cluster, host, etcdctl;
 
-describe('What changed, with a real API server and its controllers, and a double of the kubelet', function () {
-	this.timeout(240_000);
-	let server, controllers, kubelet, flags, state;
-	const approval = ['--unlock', '--yes', '--cluster=test'];
+	const awaitHealth = () => until(machines, `${etcdctl} endpoint health`, 30);
+	const restartWith = (one, script: string) =>
+		one.run(`systemctl stop etcd; ${script}; systemctl daemon-reload; systemctl start --no-block etcd || true`);
 
-	const read = async (path: string) => JSON.parse((await server.request('GET', path)).body);
-	const patch = (path: string, body: object) => server.request('PATCH', path, body);
-	const type = async (...args: string[]) => {
-		const { code, stdout, stderr } = await quorum(args, { XDG_STATE_HOME: state });
-		return { code, text: (stdout + stderr).replace(/\s+/g, ' ') };
-	};
-	const fixAndApprove = () => {
-		const command = [`XDG_STATE_HOME=${state}`, process.execPath, cli, 'fix', ...flags, ...approval].join(' ');
-		return run(process.execPath, [answerOnce, command]);
-	};
-
-	async function until(look: () => Promise<unknown>): Promise<void> {
-		for (let attempt = 0; attempt < 150; attempt++, await setTimeout(200)) if (await look()) return;
-		assert.fail(`Never true: ${look}`);
+	async function putBack(pattern: RegExp): Promise<void> {
+		await until(machines, `! ${etcdctl} --command-timeout=2s endpoint health`, 30);
+		const { output } = await machines.fixOverSsh('--window=1s');
+		assert.match(output.replace(/\s+/g, ' '), pattern);
+		await awaitHealth();
+		assert.match(await cluster.etcdctl('get kept'), /value/);
 	}
-	const awaitPods = (count: number) =>
-		until(async () => ((await read(`${deployments}/web`)).status.availableReplicas ?? 0) === count);
-	const awaitCause = (pattern: RegExp) => until(async () => pattern.test((await type('diagnose', ...flags)).text));
 
 	before(async () => {
-		server = await startKubeApiServer({ admitsAccounts: true });
-		const file = server.kubeconfig({ name: 'test' });
-		flags = [`--kubeconfig=${file}`, '--window=0'];
-		controllers = new ServerProcess('controllers', (await ensureKubernetes('kube-controller-manager')).file, [
-			...[`--kubeconfig=${file}`, '--leader-elect=false', '--secure-port=0'],
-			'--controllers=deployment,replicaset,endpointslice,garbagecollector,resourcequota',
-		]);
-		controllers.launch();
-		await server.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } });
-		await server.request('POST', `${shop}/serviceaccounts`, { metadata: { name: 'default' } });
-		await server.create({ ...nodeOf('w-1'), metadata: { name: 'w-1' } });
-		await patch('/api/v1/nodes/w-1', { spec: { taints: null } });
-		const nodeInfo = { kubeletVersion: (await read('/version')).gitVersion };
-		await patch('/api/v1/nodes/w-1/status', { status: { nodeInfo } });
-		kubelet = playKubelet(server, 'shop');
+		machines = new Machines({ deadlineSeconds: 180 });
+		cluster = await installCluster(machines, shape);
+		[, host] = cluster.hosts;
+		etcdctl = `${cluster.programs}/3.6/etcdctl ${cluster.tlsFlags} --endpoints=${cluster.endpoints.join()}`;
+		await Promise.all(cluster.hosts.map(cluster.start));
+		await awaitHealth();
+		await cluster.etcdctl('put kept value');
 	});
-	after(async () => {
-		await kubelet?.stop();
-		await controllers?.end('SIGKILL');
-		await server?.close();
+	beforeEach(() => machines.recordHealthy('--window=1s'));
+	after(() => machines?.close());
+
+	it('a certificate that was replaced without its key', async () => {
+		const { cert } = await cluster.authorities.own.issue('other', cluster.authorities.namesOf(host));
+		await restartWith(host, `cat ${cert} >${pkiDir}/server.crt`);
+		await putBack(/Changed: - Put back \S+server\.crt on etcd-2/);
 	});
 
-	const templateOf = (tag: string) => ({
-		metadata: { labels: { app: 'web' } },
-		spec: {
-			nodeName: 'w-1',
-			terminationGracePeriodSeconds: 0,
-			containers: [{ name: 'app', image: `registry.example/app:${tag}`, env: [{ name: 'GREETING', value: secret }] }],
-		},
+	it('a CA that was replaced on all hosts', async () => {
+		const { cert } = cluster.authorities.other.ca;
+		await Promise.all(cluster.hosts.map(each => restartWith(each, `cat ${cert} >${pkiDir}/ca.crt`)));
+		await putBack(/Changed: - Put back \S+ca\.crt on etcd-1, etcd-2,? and etcd-3/);
 	});
 
-	beforeEach(async () => {
-		state = emptyState();
-		const spec = {
-			selector: { matchLabels: { app: 'web' } },
-			strategy: { type: 'Recreate' },
-			template: templateOf('1'),
-		};
-		await server.request('POST', deployments, { metadata: { name: 'web' }, spec });
-		await awaitPods(1);
-	});
-	afterEach(async () => {
-		await Promise.all([deployments, `${shop}/resourcequotas`].map(path => server.request('DELETE', path)));
-		await until(async () => (await read(`${shop}/pods`)).items.length === 0);
+	it('a deleted file, with its mode', async () => {
+		const path = (await host.run(`systemctl cat etcd | sed -n 's/^EnvironmentFile=-*//p'`)).trim();
+		// A state hides the token, and so would not have the whole file.
+		await host.run(`sed -i /TOKEN/d ${path}`);
+		await machines.recordHealthy('--window=1s');
+		const describeFile = () => host.run(`stat -c %a ${path}; cat ${path}`);
+		const original = await describeFile();
+		await restartWith(host, `rm ${path}`);
+		await putBack(/removed this file on purpose.*Changed: - Put back/);
+		assert.equal(await describeFile(), original);
 	});
 
-	const breakImage = async () => {
-		await patch(`${deployments}/web?fieldManager=kubectl-edit`, { spec: { template: templateOf('missing') } });
-		await awaitPods(0);
-	};
-	const changedImage = /kubectl-edit: Deployment shop\/web, containers\[app\]\.image \S+app:1 → \S+app:missing/;
-
-	it('keeps a state by default, and none with --keep-runs 0', async () => {
-		assert.equal((await type('diagnose', ...flags, '--keep-runs=0')).code, 0);
-		assert.equal(existsSync(state), false);
-		assert.equal((await type('diagnose', ...flags)).code, 0);
-		assert.equal(globSync(join(state, 'quorum', 'states', '*', '*.json')).length, 1);
-	});
-
-	it('shows the last rollout without an earlier state', async () => {
-		await breakImage();
-		await awaitCause(changedImage);
-	});
-
-	it('takes a snapshot of etcd as the earlier state', async () => {
-		const snapshot = join(server.dir, 'nightly.db');
-		await server.request('POST', `${shop}/services`, { metadata: { name: 'old' }, spec: { ports: [{ port: 80 }] } });
-		await server.etcd.etcdctl(['snapshot', 'save', snapshot]);
-		assert.match(
-			(await type('diagnose', ...flags, '--baseline', snapshot)).text,
-			/Nothing that Quorum compares has changed/,
-		);
-		await server.request('DELETE', `${shop}/services/old`);
-		await breakImage();
-		await awaitCause(/cannot be pulled|not found/);
-		const { text } = await type('diagnose', ...flags, '--baseline', snapshot);
-		assert.match(text, changedImage);
-		assert.match(text, /Service shop\/old was deleted/);
-	});
-
-	it('puts a field back only if a person approves the guess, and undoes that', async () => {
-		const readContainer = async () => (await read(`${deployments}/web`)).spec.template.spec.containers[0];
-		await type('diagnose', ...flags);
-		await breakImage();
-		await awaitCause(/To try putting a change back, run: quorum fix/);
-		assert.match((await type('fix', ...flags, ...approval)).text, /It is only a guess/);
-		assert.match((await readContainer()).image, /missing/);
-		const printed = await fixAndApprove();
-		const { image, env } = await readContainer();
-		assert.deepEqual([image, env[0].value], ['registry.example/app:1', secret], printed);
-		assert.match(printed, /This is a guess[^]*No cause is left/);
-		assert.ok(!printed.includes(secret));
-		await type('plan', 'undo', /quorum plan undo (\S+)/.exec(printed)[1], ...approval);
-		assert.match((await readContainer()).image, /missing/);
-	});
-
-	it('deletes a new quota, not in a dry run, and creates it again on undo', async () => {
-		const quota = `${shop}/resourcequotas/none`;
-		await type('diagnose', ...flags);
-		await server.request('POST', `${shop}/resourcequotas`, {
-			metadata: { name: 'none' },
-			spec: { hard: { pods: '0' } },
-		});
-		await until(async () => (await read(quota)).status.hard);
-		await server.request('DELETE', `${shop}/pods`);
-		await awaitCause(/ResourceQuota shop\/none was created/);
-		assert.match((await type('fix', ...flags, '--dry-run')).text, /Delete ResourceQuota shop\/none/);
-		await read(quota);
-		const printed = await fixAndApprove();
-		assert.match(printed, /on purpose[^]*No cause is left/);
-		await assert.rejects(read(quota), /404/);
-		await type('plan', 'undo', /quorum plan undo (\S+)/.exec(printed)[1], ...approval);
-		assert.deepEqual((await read(quota)).spec, { hard: { pods: '0' } });
-	});
-
-	it('creates a missing binding of kubeadm', async () => {
-		const missing = 'kubeadm:node-autoapprove-certificate-rotation';
-		for (const { kind, namespace, name, role, ...content } of kubeadmRoles.filter(({ name }) => name !== missing)) {
-			const roleRef = role && { kind: kind.replace('Binding', ''), name: role };
-			const path = `${rbac}${namespace ? `/namespaces/${namespace}` : ''}/${kind.toLowerCase()}s`;
-			await server.request('POST', path, { metadata: { name }, roleRef, ...content });
+	it('routes that refuse the packets to the peers', async () => {
+		for (const { address } of cluster.hosts.filter(each => each !== host)) {
+			await host.run(`ip route add blackhole ${address}`);
 		}
-		assert.match((await type('diagnose', ...flags)).text, /^Kubelets cannot renew their certificates because/);
-		const { code, text } = await type('fix', ...flags, ...approval);
-		assert.equal(code, 0, text);
-		assert.equal((await read(`${rbac}/clusterrolebindings/${missing}`)).subjects[0].name, 'system:nodes');
+		await putBack(/on purpose, for security.*Changed: - Put back routes on etcd-2/);
+		assert.doesNotMatch(await host.run('ip route'), /blackhole/);
 	});
 });

@@ -41,7 +41,7 @@ function writeServiceStep(change: ServiceChange, machine: Machine): Step {
 	const { commands } = workOf(change);
 	const [one] = componentsOf(change, machine);
 	if (change.action === 'resume' || !one) {
-		return starting(run(machine, t('Let it continue.'), ...commands));
+		return starting(run(machine, t('Resume the process.'), ...commands));
 	}
 	const unit = unitOf(one);
 	if (change.action === 'restart') {
@@ -89,7 +89,7 @@ function restartMember(service: HostComponent, machine: Machine): Step {
 }
 
 function endPod({ component, process }: HostComponent, machine: Machine): Step[] {
-	const text = t('End {0}. The kubelet starts it again.', component);
+	const text = t('Stop the {0} process. The kubelet starts it again.', component);
 	const effect = component === 'etcd' && { effect: 'interrupts' as const };
 	return process ? [starting({ ...run(machine, text, ['kill', String(process.pid)]), ...effect })] : [];
 }
@@ -105,9 +105,15 @@ function describe(change: Exclude<MachineChange, ServiceChange>): string {
 		case 'set-kernel-parameter':
 			return describeParameter(change);
 		case 'remake-credentials':
-			return t('Issue {0} again from the CA of the cluster.', allNamesOf(change.paths));
+			return t('Reissue {0} from the cluster CA.', allNamesOf(change.paths));
 		case 'restore-authority':
 			return t('Restore {0} from the copy in {1}. The commands verify it first.', change.path, change.source);
+		case 'restore-certificate':
+			return t('Restore the earlier {0}. The commands first verify that it matches its key.', change.path);
+		case 'set-route':
+			return change.action === 'add'
+				? t('Add the route {0}.', change.route.join(' '))
+				: t('Delete the route {0}.', change.route.join(' '));
 	}
 }
 

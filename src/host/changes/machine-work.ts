@@ -1,13 +1,14 @@
 import { folderOf, pathIn } from '../../base/host-paths.ts';
 import type {
 	AccessChange,
-	AuthorityChange,
 	KernelChange,
 	MachineChange,
 	MachineWork,
 	ManifestChange,
+	RouteChange,
 	ServiceChange,
 } from '../../model/changes/machine-change.ts';
+import { installAuthority, installCertificate } from './certificate-work.ts';
 import { remakeWithKubeadm } from './kubeadm-work.ts';
 import { makePrivateFolder, noWork, writeLines } from './work-commands.ts';
 
@@ -25,6 +26,10 @@ export function workOf(change: MachineChange): MachineWork {
 			return remakeWithKubeadm(change);
 		case 'restore-authority':
 			return installAuthority(change);
+		case 'restore-certificate':
+			return installCertificate(change);
+		case 'set-route':
+			return setRoute(change);
 	}
 }
 
@@ -87,17 +92,9 @@ function setKernelParameter({ name, value, was, wrongFiles = [], newFile }: Kern
 	};
 }
 
-function installAuthority({ path, der, signed, backup }: AuthorityChange): MachineWork {
-	const [copy, old] = [`${backup}/${path.slice(1).replaceAll('/', '-')}`, `${path}~`];
-	const lines = ['-----BEGIN CERTIFICATE-----', ...(der.match(/.{1,64}/g) ?? []), '-----END CERTIFICATE-----'];
-	const commands = [
-		makePrivateFolder(backup),
-		writeLines(copy, lines),
-		// One command, so that a person who pastes them all installs nothing that has failed the test.
-		['sh', '-c', installIfSigner, 'sh', copy, path, ...signed],
-	];
-	return { ...noWork, files: [path, old, copy], commands };
+function setRoute({ action, route }: RouteChange): MachineWork {
+	const opposite = action === 'add' ? 'del' : 'add';
+	// The network plugin can have done that meanwhile.
+	const undo = ['sh', '-c', '"$@" || :', 'sh', 'ip', 'route', opposite, ...route];
+	return { ...noWork, commands: [['ip', 'route', action, ...route]], undo: [undo] };
 }
-
-const installIfSigner =
-	'ca=$1 file=$2; shift 2; openssl verify -no-CApath -CAfile "$ca" "$@" && install -b -m 644 "$ca" "$file"';

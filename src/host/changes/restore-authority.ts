@@ -2,7 +2,7 @@ import { hasExpired } from '../../model/certificate-age.ts';
 import type { AuthorityChange } from '../../model/changes/machine-change.ts';
 import { hostFileName, type HostCertificate, type HostComponent, type HostState } from '../../model/host.ts';
 import { certificateAt, hasSignedAny, pathOf } from '../analysis/certificates.ts';
-import { isRead } from '../analysis/machine.ts';
+import { isRead, type Machine } from '../analysis/machine.ts';
 import { certificateOf, kubeadmFiles } from './kubeadm-files.ts';
 import type { NodeInCluster } from './kubeadm-settings.ts';
 
@@ -17,7 +17,16 @@ const flagsOfEtcd = [
  * and the copy those that the CA is there for.
  */
 export function restoreAuthority(path: string, node: NodeInCluster): AuthorityChange | undefined {
-	const { name, state } = node.machine;
+	const copy = findCopy(path, listLeaves(path, node.machine.state), node);
+	return copy && restoreAuthorityFrom(copy, path, node.machine);
+}
+
+/** `restoreAuthority` with a copy that is already known. */
+export function restoreAuthorityFrom(
+	copy: Pick<AuthorityChange, 'der' | 'source'>,
+	path: string,
+	{ name, state }: Machine,
+): AuthorityChange | undefined {
 	const present = certificateAt(state, path);
 	const leaves = listLeaves(path, state);
 	const hasSigned = hasSignedAny(path, state);
@@ -25,19 +34,22 @@ export function restoreAuthority(path: string, node: NodeInCluster): AuthorityCh
 	if (!isRead(state, 'certificates') || hasSigned || present?.pair === 'matches' || leaves.length === 0) {
 		return undefined;
 	}
-	const copy = findCopy(path, leaves, node);
-	const users = state.components.filter(one => readsFile(one, path));
-	return (
-		copy && {
-			kind: 'restore-authority',
-			host: name,
-			components: users.map(({ component }) => component),
-			path,
-			...copy,
-			signed: leaves.map(leaf => leaf.path),
-			backup: `/var/lib/quorum/certificates-${state.now}`,
-		}
-	);
+	return {
+		kind: 'restore-authority',
+		...placeCertificate(path, name, state),
+		...copy,
+		signed: leaves.map(leaf => leaf.path),
+	};
+}
+
+/** What each change has that replaces a certificate file. */
+export function placeCertificate(
+	path: string,
+	host: string,
+	state: HostState,
+): Pick<AuthorityChange, 'host' | 'components' | 'path' | 'backup'> {
+	const components = state.components.filter(one => readsFile(one, path)).map(({ component }) => component);
+	return { host, components, path, backup: `/var/lib/quorum/certificates-${state.now}` };
 }
 
 function readsFile({ paths }: HostComponent, path: string): boolean {

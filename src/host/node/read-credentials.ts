@@ -65,6 +65,8 @@ export function credentialsOf(
 		authorities.filter(({ chain }) => chain.some(test)).map(({ path }) => path);
 	const certificates = all.map(({ path, chain: [first, ...rest], pair }): HostCertificate => {
 		const links = first ? [first, ...rest.filter(each => first.verify(each.publicKey))] : [];
+		const key = keys.get(path);
+		const keyPath = first && !first.ca && pair === 'matches' && key !== path ? key : undefined;
 		return defined({
 			path,
 			certificate: first && certificateOf(first),
@@ -72,7 +74,8 @@ export function credentialsOf(
 			signedBy: pathsWith(({ publicKey }) => links.some(link => link.verify(publicKey))),
 			pair: (['matches', 'differs', 'missing'] as const).find(each => each === pair) ?? 'unknown',
 			fingerprint: first?.fingerprint256,
-			der: first?.ca && rest.length === 0 ? first.raw.toString('base64') : undefined,
+			der: (first?.ca || keyPath) && rest.length === 0 ? first?.raw.toString('base64') : undefined,
+			keyPath,
 			modifiedAt: modifiedAt(facts, path),
 		});
 	});

@@ -37,6 +37,8 @@ export const fileChangeShape = v.object({
 	path: text,
 	component: text,
 	edits: v.array(v.variant('kind', [settingEdit, linesEdit])),
+	/** The file was deleted, and is created with this octal mode. */
+	newMode: v.exactOptional(text),
 	/** Where the new value is from. `own-files`: other settings and files of this host. */
 	origin: v.picklist(['spelling', 'other-nodes', 'member-list', 'own-files', 'kubeadm', 'default', 'earlier-state']),
 });

@@ -97,6 +97,26 @@ const authorityChange = v.object({
 	backup: text,
 });
 
+export type CertificateChange = Infer<typeof certificateChange>;
+const certificateChange = v.object({
+	kind: v.literal('restore-certificate'),
+	...site,
+	path: text,
+	/** An earlier certificate in Base64, and the file with the key that it must match. */
+	der: text,
+	keyPath: text,
+	backup: text,
+});
+
+export type RouteChange = Infer<typeof routeChange>;
+const routeChange = v.object({
+	kind: v.literal('set-route'),
+	...site,
+	action: v.picklist(['add', 'del']),
+	/** As `ip route` takes it, such as `10.244.1.0/24 via 10.0.0.2`. */
+	route: texts,
+});
+
 /** A change to a host that is not an edit of a file. */
 export type MachineChange = Infer<typeof machineChangeShape>;
 export const machineChangeShape = v.variant('kind', [
@@ -106,6 +126,8 @@ export const machineChangeShape = v.variant('kind', [
 	kernelChange,
 	credentialChange,
 	authorityChange,
+	certificateChange,
+	routeChange,
 ]);
 
 /** What a plan does on the host for a change. The commands are those that the step prints. */

@@ -94,8 +94,9 @@ const hostCertificate = v.object({
 	pair: v.picklist(['matches', 'differs', 'missing', 'unknown']),
 	/** SHA-256, to compare hosts. */
 	fingerprint: v.exactOptional(text),
-	/** Of a file with one CA: that certificate in Base64. */
+	/** Of a file with one CA, or with one certificate whose key is in `keyPath`: that certificate in Base64. */
 	der: v.exactOptional(text),
+	keyPath: v.exactOptional(text),
 	modifiedAt: v.exactOptional(moment),
 });
 

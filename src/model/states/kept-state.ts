@@ -19,6 +19,8 @@ const item = v.object({
 	content: v.exactOptional(json),
 	/** Of a configuration file: its masked text. */
 	text: v.exactOptional(text),
+	/** Of a file with one certificate, which is public: that in Base64. Only a CA has no `keyPath`. */
+	certificate: v.exactOptional(v.object({ der: text, keyPath: v.exactOptional(text) })),
 	/** The programs that it configures. */
 	components: v.exactOptional(texts),
 });

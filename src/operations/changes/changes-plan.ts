@@ -118,18 +118,20 @@ function describeFix(cause: ExplainedCause, changes: readonly Change[]): string[
 	return [nameCause(cause), ...steps.map(({ text }) => text), ...warnings.map(warning => t('Warning: {0}', warning))];
 }
 
+function nameSubject(change: Change): string[] {
+	if ('object' in change) {
+		return [kindAndName(change.object)];
+	}
+	if (change.kind === 'set-route') {
+		return [t('routes')];
+	}
+	return 'path' in change ? [change.path] : 'name' in change ? [change.name] : [];
+}
+
 function nameSubjects(changes: readonly Change[]): string {
 	const list = (names: readonly string[]): string => namesOf([...new Set(names)]);
 	const hosts = changes.flatMap(change => ('host' in change ? change.host : []));
-	const names = changes.flatMap(change =>
-		'object' in change
-			? kindAndName(change.object)
-			: 'path' in change
-				? change.path
-				: 'name' in change
-					? change.name
-					: [],
-	);
+	const names = changes.flatMap(nameSubject);
 	return hosts.length === 0 ? list(names) : t('{0} on {1}', list(names), list(hosts));
 }
 

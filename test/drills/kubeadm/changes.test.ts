@@ -8,6 +8,7 @@ import { bootNodes, installCluster, type Cluster } from './cluster.ts';
 import { podRangeOf, writeRoutes } from './node-files.ts';
 import { deployments, openShop } from './shop.ts';
 
+const scheduler = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 const flowControl = '/apis/flowcontrol.apiserver.k8s.io/v1';
 
 describe('A change that breaks a kubeadm cluster', function () {
@@ -60,11 +61,43 @@ describe('A change that breaks a kubeadm cluster', function () {
 		await readAsStranger();
 	});
 
-	it('is named if it deletes the routes of a node', async () => {
+	it('is put back if it deletes a manifest', async () => {
+		const [host] = cluster.hosts;
+		const original = await host.run(`cat ${scheduler}`);
+		await host.run(`rm ${scheduler}; while pgrep -x kube-scheduler; do sleep 1; done`);
+		const report = await awaitReport('manifest', overSsh, /the manifest of kube-scheduler is missing/);
+		assert.doesNotMatch(report, /scheduler\.conf/);
+		assert.match(await machines.answerOnce(quorum(`fix ${overSsh} --unlock`)), /Changed:\n- Put back \S+scheduler/);
+		assert.equal(await host.run(`cat ${scheduler}`), original);
+	});
+
+	it('is named through a kubeconfig if it is in a volume of a static pod', async () => {
+		const [host] = cluster.hosts;
+		const replace = (from, to) =>
+			host.run(`sed 's,mountPath: ${from},mountPath: ${to},' ${scheduler} >/run/new; cp /run/new ${scheduler}`);
+		await replace('/etc/kubernetes/scheduler', '/etc/other');
+		try {
+			await awaitReport('mount', withKubeconfig, /What changed.*kube-scheduler on cp-1, volumeMounts.*\/etc\/other/);
+		} finally {
+			await replace('/etc/other', '/etc/kubernetes/scheduler');
+			await host.run('until curl -fsk -m 2 https://127.0.0.1:10259/healthz; do sleep 1; done');
+		}
+	});
+
+	it('is named if it deletes the routes of a node, and put back as a guess', async () => {
 		const { hosts } = cluster;
+		// A node gets two minutes for its routes.
+		const { metadata } = await cluster.read('/api/v1/nodes/worker-1');
+		await setTimeout(Math.max(0, Date.parse(metadata.creationTimestamp) + 120_000 - Date.now()));
 		await hosts[1].run(`ip route del ${podRangeOf(hosts, hosts[0])}`);
 		try {
-			await awaitReport('routes', overSsh, /because worker-1 has no route to 10\.244\.0\.0\/24.*Routes on worker-1/);
+			await awaitReport(
+				'routes',
+				overSsh,
+				/because worker-1 has no route to 10\.244\.0\.0\/24.*worker-1 lost the route/,
+			);
+			assert.match(await machines.answerOnce(quorum(`fix ${overSsh} --unlock`)), /Changed:\n- Put back routes/);
+			assert.match(await hosts[1].run('ip route'), /^10\.244\.0\.0\/24 via/m);
 		} finally {
 			await hosts[1].run(writeRoutes(hosts, hosts[1]));
 		}

@@ -81,8 +81,10 @@ export function describeOnHost(difference: Difference, { hosts = [] }: Partial<F
 		return isOld && item.text === undefined ? undefined : { subject, fields: [], isRoutine: isOld || isNamedFile };
 	}
 	const ofContent = listFieldDifferences(before.content, after.content).filter(
-		// A folder or a unit that only one run has asked about.
-		field => !/^(?:mounts|units|kernel)$/.test(item.name) || (field.before !== undefined && field.after !== undefined),
+		// A folder, a unit or a mode that only one run has asked about.
+		field =>
+			(field.before !== undefined && field.after !== undefined) ||
+			!(/^(?:mounts|units|kernel)$/.test(item.name) || field.label === 'mode'),
 	);
 	// Beside another difference of a certificate, its new date only distracts.
 	const telling = ofContent.filter(({ label }) => label !== 'notAfter' || ofContent.length === 1);

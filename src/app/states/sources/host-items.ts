@@ -66,7 +66,12 @@ function listOtherFiles(state: HostState): StateItem[] {
 				...(held && /^(?:matches|differs)$/.test(held.pair) && { matchesKey: held.pair === 'matches' }),
 				...(kubeconfig?.server !== undefined && { server: kubeconfig.server }),
 			};
-			return { ...describeFile(path, state, held?.modifiedAt ?? kubeconfig?.modifiedAt), content };
+			const { der, keyPath } = kubeconfig ? {} : (held ?? {});
+			return {
+				...describeFile(path, state, held?.modifiedAt ?? kubeconfig?.modifiedAt),
+				content,
+				...(der !== undefined && { certificate: { der, ...(keyPath !== undefined && { keyPath }) } }),
+			};
 		});
 }
 

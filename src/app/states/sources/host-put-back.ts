@@ -1,3 +1,4 @@
+import { parseAddress } from '../../../base/formats/ip.ts';
 import { t } from '../../../base/localize.ts';
 import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { proposeOldLines } from '../../../host/changes/old-lines.ts';
@@ -10,49 +11,92 @@ import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 import { listFieldDifferences } from '../field-differences.ts';
 import type { Difference } from '../state-source.ts';
 import { listFileFields } from './host-differences.ts';
+import { proposeOldCertificate } from './old-certificate.ts';
 
 /** The plan refuses what the old file could not undo, as it does for an edit by the user. */
-export function proposeHostPutBack(
-	{ before, after, node }: Difference,
-	{ hosts = [] }: Partial<Facts>,
-): PutBack | undefined {
+export function proposeHostPutBack(difference: Difference, { hosts = [] }: Partial<Facts>): PutBack | undefined {
+	const { before, after, item, node } = difference;
 	const machine = machinesOf(hosts).find(({ name }) => name === node);
 	// Other installations write their files again.
-	if (
-		!before ||
-		!after ||
-		!machine ||
-		machine.state.isSaved ||
-		!['kubeadm', 'etcd'].includes(machine.state.distribution)
-	) {
+	if (!machine || machine.state.isSaved || !['kubeadm', 'etcd'].includes(machine.state.distribution)) {
 		return undefined;
 	}
-	const warning = t(
-		'Someone may have made this change on purpose, for security. Putting it back removes that protection.',
-	);
-	if (after.name === 'kernel') {
-		const changes = proposeKernelValues(before, after, machine);
-		return changes.length > 0 ? { changes, warning } : undefined;
+	if (before?.certificate && before.certificate.der !== after?.certificate?.der) {
+		return withWarning(proposeOldCertificate(item.name, before.certificate, machine));
+	}
+	if (!after) {
+		return proposeDeletedFile(item, machine);
+	}
+	if (!before) {
+		// An empty drop-in sets nothing.
+		const isDropIn = /\.d\/[^/]+$/.test(item.name) && after.text !== undefined;
+		return isDropIn ? proposeOldText({ ...after, text: '' }, after, machine, true) : undefined;
+	}
+	if (item.name === 'kernel') {
+		return withWarning(proposeKernelValues(before, after, machine));
+	}
+	if (item.name === 'routes') {
+		return proposeRoutes(before, after, machine);
 	}
 	if (before.text !== after.text) {
-		const [component] = after.components ?? [];
-		const edits = proposeOldLines(before.text ?? '', after.text ?? '');
-		const isGuarding = listFileFields(before, after).some(
-			({ field, after: value = '' }) =>
-				isSecuritySetting(field) ||
-				value.includes('https:') ||
-				/listen|bind|^(?:User|Group)$|securityContext/.test(field),
-		);
-		const change = { kind: 'edit-file', host: machine.name, path: after.name, origin: 'earlier-state' } as const;
-		return component === undefined || edits.length === 0
-			? undefined
-			: { changes: [{ ...change, component, edits }], ...(isGuarding && { warning }) };
+		return proposeOldText(before, after, machine, changesProtection(before, after));
 	}
 	const [mode, present] = [before, after].map(({ content }) => textOf(content, 'mode'));
 	const components = after.components ?? [];
 	return mode === undefined || mode === present || components.length === 0
 		? undefined
-		: { changes: [{ kind: 'set-access', host: machine.name, components, path: after.name, mode }], warning };
+		: withWarning([{ kind: 'set-access', host: machine.name, components, path: after.name, mode }]);
+}
+
+/** Undefined without a change. */
+function withWarning(changes: readonly Change[], isGuarding = true): PutBack | undefined {
+	const warning = t(
+		'Someone may have made this change on purpose, for security. Putting it back removes that protection.',
+	);
+	return changes.length > 0 ? { changes, ...(isGuarding && { warning }) } : undefined;
+}
+
+function changesProtection(before: StateItem, after: StateItem): boolean {
+	return listFileFields(before, after).some(
+		({ field, after: value = '' }) =>
+			isSecuritySetting(field) ||
+			value.includes('https:') ||
+			/listen|bind|^(?:User|Group)$|securityContext/.test(field),
+	);
+}
+
+function proposeOldText(
+	before: StateItem,
+	after: StateItem,
+	{ name: host }: Machine,
+	isGuarding: boolean,
+): PutBack | undefined {
+	const [component] = after.components ?? [];
+	const edits = proposeOldLines(before.text ?? '', after.text ?? '');
+	return component === undefined || edits.length === 0
+		? undefined
+		: withWarning(
+				[{ kind: 'edit-file', host, path: after.name, origin: 'earlier-state', component, edits }],
+				isGuarding,
+			);
+}
+
+/** Only if the state has all of its text. A manifest that was moved away has its own fix. */
+function proposeDeletedFile(
+	{ name: path, text, content, components: [component] = [] }: StateItem,
+	machine: Machine,
+): PutBack | undefined {
+	const { stamps, parkedManifests = [] } = machine.state;
+	const newMode = textOf(content, 'mode');
+	const edits = proposeOldLines(text ?? '', '');
+	const isGone = stamps?.every(stamp => stamp.path !== path) && parkedManifests.length === 0;
+	if (!isGone || component === undefined || newMode === undefined || edits.length === 0) {
+		return undefined;
+	}
+	return {
+		changes: [{ kind: 'edit-file', host: machine.name, path, origin: 'earlier-state', component, edits, newMode }],
+		warning: t('Someone may have removed this file on purpose, such as for a recovery or an upgrade.'),
+	};
 }
 
 /** Only those that `sysctl` can set. */
@@ -62,4 +106,21 @@ function proposeKernelValues(before: StateItem, after: StateItem, { name: host }
 			? [{ kind: 'set-kernel-parameter', host, components: [], name, value, was } as const]
 			: [],
 	);
+}
+
+/** Adds lost routes through a gateway, and deletes new ones that refuse packets. A changed route can be the one that works now. */
+function proposeRoutes(before: StateItem, after: StateItem, { name: host, state }: Machine): PutBack | undefined {
+	const about = { kind: 'set-route', host, components: [] } as const;
+	const changes = listFieldDifferences(before.content, after.content).flatMap(
+		({ label: to, before: via, after: now }): Change[] => {
+			const refusal = state.routes?.find(route => route.to === to)?.refusal;
+			if (via === undefined && refusal !== undefined) {
+				return [{ ...about, action: 'del', route: [refusal, to] }];
+			}
+			return now === undefined && typeof via === 'string' && parseAddress(via)
+				? [{ ...about, action: 'add', route: [to, 'via', via] }]
+				: [];
+		},
+	);
+	return withWarning(changes);
 }

@@ -141,9 +141,16 @@ function readStaticPods({ pods }: Partial<Facts>): StateItem[] {
 				name: `${component} ${nodeNameOf(pod)}`,
 				components: [component],
 				...(writtenAt && { writtenAt }),
-				content: { image: imageOf(pod), ...Object.fromEntries(flags) },
+				content: { image: imageOf(pod), ...Object.fromEntries(flags), ...readPodFields(keptObject(pod)) },
 			};
 		});
+}
+
+function readPodFields(pod: KubeObject): Readonly<Record<string, Json>> {
+	const fields = [...jsonEntriesOf(pod, 'spec'), ...jsonEntriesOf(pod, 'spec', 'containers', 0)];
+	return Object.fromEntries(
+		fields.filter(([name]) => /^(?:hostNetwork|volumes|volumeMounts|resources|\w+Probe)$/.test(name)),
+	);
 }
 
 function readKubelets({ kubeletAccess = [] }: Partial<Facts>): StateItem[] {

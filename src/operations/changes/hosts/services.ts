@@ -19,6 +19,8 @@ export interface RealEdit {
 	readonly after: string;
 	/** The file does not exist yet, and `before` is empty. */
 	readonly isNew?: boolean;
+	/** For a new file that others than root must read. */
+	readonly newMode?: string | undefined;
 	/** Set if Quorum has proposed the edit for this component. */
 	readonly component?: string | undefined;
 }

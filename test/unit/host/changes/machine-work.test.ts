@@ -26,6 +26,19 @@ const succeeds = commands => commands.every(([program, ...args]) => spawnSync(pr
 		assert.equal(readFileSync(`${path}~`, 'utf8'), 'damaged');
 	});
 
+	it('install an earlier certificate only if it matches the key on the host', async () => {
+		const folder = makeTempDir('certificate');
+		const { client, ca } = await makePki(folder);
+		const path = join(folder, 'present.crt');
+		const derOf = (file: string) => new X509Certificate(readFileSync(file)).raw.toString('base64');
+		const restore = (cert, keyPath) =>
+			succeeds(workOf({ kind: 'restore-certificate', path, der: derOf(cert), keyPath, backup: folder }).commands);
+		writeFileSync(path, 'damaged');
+		assert.deepEqual([restore(ca.cert, client.key), restore(client.cert, join(folder, 'none'))], [false, false]);
+		assert.equal(readFileSync(path, 'utf8'), 'damaged');
+		assert.deepEqual([restore(client.cert, client.key), derOf(path)], [true, derOf(client.cert)]);
+	});
+
 	it('correct each spelling of a kernel parameter in a file, and no other line', () => {
 		const path = join(makeTempDir('sysctl'), 'hardening.conf');
 		const others = '# net.ipv4.ip_forward=0\nnet.ipv4.ip_forward_use_pmtu = 0\n';

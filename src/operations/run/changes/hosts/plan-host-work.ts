@@ -122,7 +122,10 @@ function describeWork(
 			const isRecursive = change.kind === 'set-access' && change.isRecursive === true;
 			return workOf(change).accessOf.map(path => ({ path, isRecursive }));
 		}),
-		commands: works.flatMap(({ commands }) => commands),
+		commands: [
+			...edits.flatMap(({ target, newMode }) => (newMode === undefined ? [] : [['chmod', newMode, target]])),
+			...works.flatMap(({ commands }) => commands),
+		],
 		undo: works.toReversed().flatMap(({ undo }) => undo),
 		services,
 		bystanders: listBystanders(services, state),

@@ -30,10 +30,11 @@ function merge(first: Edit, rest: readonly Edit[]): Edit {
 
 async function readEdit(shell: HostShell, change: Edit): Promise<RealEdit> {
 	const { host, path } = change;
-	const isNew = change.kind === 'write-file' && change.original === undefined;
+	const newMode = change.kind === 'edit-file' ? change.newMode : undefined;
+	const isNew = change.kind === 'write-file' ? change.original === undefined : newMode !== undefined;
 	const real = await (isNew ? findRealFile : readRealFile)(shell, host, path);
 	const { target = path, text: before = '' } = real ?? {};
-	if (change.kind === 'write-file' && real?.text !== change.original) {
+	if (change.kind === 'write-file' ? real?.text !== change.original : isNew && real) {
 		throw changedMeanwhile(path, host);
 	}
 	const after =
@@ -46,7 +47,7 @@ async function readEdit(shell: HostShell, change: Edit): Promise<RealEdit> {
 	if (Buffer.byteLength(after) > maxFileBytes) {
 		throw new ExpectedError(t('{0} on {1} is larger than {2}.', path, host, formatBytes(maxFileBytes)));
 	}
-	return { path, target, before, after, component: change.component, ...(isNew && { isNew }) };
+	return { path, target, before, after, component: change.component, newMode, ...(isNew && { isNew }) };
 }
 
 const byteOrderMark = '\uFEFF';
