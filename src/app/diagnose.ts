@@ -2,7 +2,7 @@ import { patientTimeout } from '../base/node/patient-timeout.ts';
 import { isEnabled, paramsOf, type Check, type CheckSettings } from '../engine/check.ts';
 import { collect, type Collected } from '../engine/collect.ts';
 import { factsNeeded } from '../engine/diagnose.ts';
-import { provedPart } from '../engine/proved-part.ts';
+import { preliminaryReport, provedPart } from '../engine/proved-part.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
 import { causes } from '../causes/etcd/index.ts';
 import { checks } from '../etcd/checks/index.ts';
@@ -91,7 +91,7 @@ export async function askFor(
 	let showing: Promise<void> | undefined;
 	const onInterim = (soFar: Collected): void => {
 		if (judgeEarly && host.showEarly && windowEnd - Date.now() >= minGainMs) {
-			showing = showProved(judgeEarly(soFar), host);
+			showing = showEarlyReport(judgeEarly(soFar), host);
 		}
 	};
 	try {
@@ -103,10 +103,11 @@ export async function askFor(
 }
 
 /** A failure does not end the run. */
-async function showProved(judged: Promise<Run>, host: Host): Promise<void> {
+async function showEarlyReport(judged: Promise<Run>, host: Host): Promise<void> {
 	try {
 		const run = await judged;
-		const report = provedPart(run.report, run.checks ?? [], causes);
+		const { checks: ran = [] } = run;
+		const report = provedPart(run.report, ran, causes) ?? preliminaryReport(run.report, ran);
 		if (report && !host.signal.aborted) {
 			await host.showEarly?.({ ...run, report });
 		}

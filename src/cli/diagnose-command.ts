@@ -43,8 +43,11 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 	let early: Report | undefined;
 	// On stderr, so that stdout has only the complete report.
 	const printEarly = async ({ report }: Run): Promise<void> => {
-		early = report;
-		notify(...toEarlyText(report).split('\n'));
+		// In a log, the preliminary report of a healthy cluster would only repeat the complete one.
+		if (process.stderr.isTTY || report.causes?.length) {
+			early = report;
+			notify(...toEarlyText(report).split('\n'));
+		}
 	};
 	const host = { ...terminalHost(), showEarly: showsEarly ? printEarly : undefined };
 	const run = await uninterrupted(host, () => runOnce(source, host));

@@ -14,13 +14,37 @@ const sampled: readonly FactName[] = ['metrics', 'pauses', 'presence', 'apiServe
 /** An election gives these findings for a moment. */
 const ofElections: readonly CheckId[] = ['etcd/no-leader', 'etcd/leader-disagreement', 'etcd/term-growing'];
 
+function waits({ needs }: Check | Cause): boolean {
+	return needs.some(name => sampled.includes(name));
+}
+
+function listWaiting(checks: readonly Check[]): Set<string> {
+	return new Set(checks.filter(waits).map(({ id }) => id));
+}
+
+/** The report of a healthy etcd before the second sample, without the checks that wait for it. Undefined if anything fails. */
+export function preliminaryReport(report: Report, checks: readonly Check[]): Report | undefined {
+	const { state, causes = [] } = report;
+	const isHealthy = state?.reads === 'work' && state.healthy + (state.notQueried ?? 0) === state.members;
+	if (!isHealthy || causes.length > 0 || report.crashed || mayBeElecting(report)) {
+		return undefined;
+	}
+	const waiting = listWaiting(checks);
+	const verdicts = report.verdicts.filter(({ check }) => !waiting.has(check));
+	const left = report.verdicts.length - verdicts.length;
+	const note = t(
+		'Preliminary: {0} more {0|check is|checks are} still sampling, such as those of latency and load.',
+		left,
+	);
+	return { ...report, verdicts, notes: [note, ...report.notes] };
+}
+
 /**
  * Of a report that was made before the second sample, the part that is already proved; undefined without a cause. Those of
  * `rules` that need a second sample are not proved, even if their findings are.
  */
 export function provedPart(report: Report, checks: readonly Check[], rules: readonly Cause[] = []): Report | undefined {
-	const waits = ({ needs }: Check | Cause) => needs.some(name => sampled.includes(name));
-	const waiting = new Set(checks.filter(waits).map(({ id }) => id));
+	const waiting = listWaiting(checks);
 	const open = new Set(rules.filter(waits).flatMap(rule => [rule, ...(rule.variants?.() ?? [])].map(({ id }) => id)));
 	const isElecting = mayBeElecting(report);
 	const isProved = ({ cause, impact, isFallback, findings }: ExplainedCause): boolean =>
@@ -40,7 +64,7 @@ export function provedPart(report: Report, checks: readonly Check[], rules: read
 	const causes = (report.causes ?? []).filter(found =>
 		proved.some(({ cause, explains }) => cause === found.cause && explains.join() === found.explains.join()),
 	);
-	const note = t('Sampling goes on. The complete report can have more causes.');
+	const note = t('Sampling continues. The complete report can have more causes.');
 	const { anomalies: _anomalies, ...certain } = report;
 	return { ...certain, verdicts, causes, notes: [...report.notes, note] };
 }

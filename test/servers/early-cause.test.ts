@@ -3,6 +3,7 @@ import { diagnoseCluster } from '../../src/app/diagnose.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { explain } from '../../src/engine/explain.ts';
 import type { Report } from '../../src/engine/report.ts';
+import { toEarlyText } from '../../src/report/text.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 
@@ -42,11 +43,11 @@ describe('A cause that is proved before the window ends', () => {
 		await follower.kill();
 		const { stdout, stderr } = await quorum(['diagnose', '--endpoints', cluster.endpoints.join(), '--window', '6s']);
 		for (const text of [stderr, stdout]) {
-			assert.match(text, new RegExp(`^The cluster works, but .*${follower.name} is not running\\.\\n`));
+			assert.match(text, new RegExp(`^${follower.name} is not running\\.\\nThe cluster is up`));
 			assert.ok(text.includes(`Start ${follower.name} again with the existing data.`), text);
 		}
-		assert.match(stderr, /Sampling goes on/);
-		assert.doesNotMatch(stdout, /Sampling goes on/);
+		assert.match(stderr, /Sampling continues/);
+		assert.doesNotMatch(stdout, /Sampling continues/);
 	});
 
 	it('does not wait for a window of an hour, also if a member hangs', async () => {
@@ -57,8 +58,17 @@ describe('A cause that is proved before the window ends', () => {
 		assert.ok(early);
 		assert.deepEqual(
 			explain(early).causes.map(({ because }) => because),
-			[`${follower.name} does not respond`],
+			[`${follower.name} is not responding`],
 		);
+	});
+
+	it('gives way to a preliminary report of a healthy cluster, which a pipe does not get', async () => {
+		cluster = await startCluster({ size: 3 });
+		const { early } = await firstReport(3_600_000, 3000);
+		assert.match(toEarlyText(early), /^The cluster is up: 3 of 3[^]*! Preliminary: \d+ more checks[^]*Members:/);
+		assert.ok(early.verdicts.every(({ check }) => check !== 'etcd/slow-wal-fsync'));
+		const { stderr } = await quorum(['diagnose', '--endpoints', cluster.endpoints.join(), '--window', '4s']);
+		assert.equal(stderr, '');
 	});
 
 	it('is not shown during an election', async () => {
