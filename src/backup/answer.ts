@@ -6,7 +6,7 @@ import { indexedTermOf, selecting } from './request-selectors.ts';
 import { groupVersionOf, type StoredResource } from './resources.ts';
 import { findApiServerVersion, findServed, type ServedCluster } from './served-cluster.ts';
 import { isUnreadable, markedIncomplete, type Unreadable } from './stored-object.ts';
-import { metadataAlone, tableOf } from './tables.ts';
+import { listFieldsOutsideTable, metadataAlone, tableOf } from './tables.ts';
 
 /** A GET request to an API server. */
 export interface ReadRequest {
@@ -151,7 +151,11 @@ function answerObjects(
 	const limit = Number(request.query.get('limit')) || Infinity;
 	const items: KubeObject[] = [];
 	let next: string | undefined;
-	const candidates = cluster.objects(resource, namespace, startOf(request.query), indexedTermOf(request.query));
+	const { query } = request;
+	const isOnlyTable =
+		request.accept.includes('as=Table') && query.get('includeObject') !== 'Object' && !query.get('fieldSelector');
+	const skipped = isOnlyTable ? listFieldsOutsideTable(resource) : undefined;
+	const candidates = cluster.objects(resource, namespace, startOf(query), indexedTermOf(query), skipped);
 	for (const [key, object] of candidates) {
 		if (items.length >= limit) {
 			next = key;

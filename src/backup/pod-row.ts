@@ -1,3 +1,4 @@
+import { memoize } from '../base/memoize.ts';
 import { conditionOf, fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 
 /** The container columns of `kubectl get pods`. */
@@ -11,7 +12,7 @@ export interface PodRow {
 }
 
 /** Like the API server: uses the first unfinished init container, then the containers in reverse order. */
-export function podRowOf(pod: KubeObject): PodRow {
+export const podRowOf = memoize((pod: KubeObject): PodRow => {
 	const inits = itemsOf(pod, 'spec', 'initContainers');
 	const sidecars = new Set(inits.filter(isSidecar).map(each => textOf(each, 'name')));
 	const initStatuses = itemsOf(pod, 'status', 'initContainerStatuses');
@@ -35,7 +36,7 @@ export function podRowOf(pod: KubeObject): PodRow {
 		restarts: counted.reduce<number>((sum, each) => sum + (numberOf(each, 'restartCount') ?? 0), 0),
 		...(restartedAt && { restartedAt }),
 	};
-}
+});
 
 function isSidecar(container: Json): boolean {
 	return textOf(container, 'restartPolicy') === 'Always';

@@ -27,12 +27,13 @@ export interface ServedCluster {
 	readonly served: readonly StoredResource[];
 	/** The versions of aggregated API groups, whose objects are not in etcd. */
 	readonly aggregated: ReadonlyMap<string, readonly string[]>;
-	/** In the order of their keys, from the key `start` on. May skip those that lack the `required` value. */
+	/** In the order of their keys, from the key `start` on. May skip those that lack the `required` value, and the `skipped` fields. */
 	objects(
 		resource: StoredResource,
 		namespace?: string,
 		start?: string,
 		required?: RequiredField,
+		skipped?: ReadonlySet<string>,
 	): Iterable<readonly [key: string, object: KubeObject | Unreadable]>;
 	one(resource: StoredResource, namespace: string | undefined, name: string): KubeObject | Unreadable | undefined;
 	/** Of a list, or with `name` of one object. A backup has all objects. */

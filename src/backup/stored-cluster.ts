@@ -106,10 +106,11 @@ export class StoredCluster implements ServedCluster {
 		namespace?: string,
 		start?: string,
 		required?: RequiredField,
+		skipped?: ReadonlySet<string>,
 	): Generator<readonly [key: string, object: KubeObject | Unreadable]> {
 		const prefix = `${resource.prefix}${namespace === undefined ? '' : `${namespace}/`}`;
 		for (const key of this.#history.range(prefix, start)) {
-			const object = required && this.#lacks(key, required) ? undefined : this.#read(resource, key);
+			const object = required && this.#lacks(key, required) ? undefined : this.#read(resource, key, skipped);
 			if (object) {
 				yield [key, object];
 			}
@@ -135,9 +136,9 @@ export class StoredCluster implements ServedCluster {
 		return this.#read(resource, `${resource.prefix}${namespace === undefined ? '' : `${namespace}/`}${name}`);
 	}
 
-	#read(resource: StoredResource, key: string): KubeObject | Unreadable | undefined {
+	#read(resource: StoredResource, key: string, skipped?: ReadonlySet<string>): KubeObject | Unreadable | undefined {
 		const pair = this.#history.at(key, this.revision);
-		const stored = pair && storedObject(pair);
+		const stored = pair && storedObject(pair, skipped);
 		if (stored === undefined || isUnreadable(stored)) {
 			return stored;
 		}

@@ -14,8 +14,11 @@ export interface Unreadable {
 }
 
 /** A stored value like in a response of the API server, in the stored version. */
-export function storedObject({ value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>): KubeObject | Unreadable {
-	const decoded = isKubernetes(value) ? decodeKubernetes(value) : undefined;
+export function storedObject(
+	{ value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>,
+	skipped?: ReadonlySet<string>,
+): KubeObject | Unreadable {
+	const decoded = isKubernetes(value) ? decodeKubernetes(value, skipped) : undefined;
 	const object: unknown = decoded ? decoded.object : jsonOf(value);
 	if (!isObject(object) || !isObject(object['metadata'])) {
 		const about = valueKindOf(value);

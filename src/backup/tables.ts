@@ -42,6 +42,18 @@ export function tableOf(
 	};
 }
 
+/** Most of a pod, of which no column shows anything. */
+const outsideOfPodTable: ReadonlySet<string> = new Set([
+	...['managedFields', 'volumes', 'tolerations', 'affinity', 'securityContext', 'resources', 'allocatedResources'],
+	...['command', 'args', 'env', 'ports', 'volumeMounts', 'livenessProbe', 'readinessProbe', 'startupProbe'],
+	...['lastProbeTime', 'lastTransitionTime', 'startedAt', 'imageID', 'containerID', 'user'],
+]);
+
+/** The names of fields that need not be decoded for a table. */
+export function listFieldsOutsideTable({ group, plural }: StoredResource): ReadonlySet<string> | undefined {
+	return group === '' && plural === 'pods' ? outsideOfPodTable : undefined;
+}
+
 export function metadataAlone({ metadata }: KubeObject): object {
 	return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
 }

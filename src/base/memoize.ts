@@ -43,3 +43,22 @@ export function once<T>(make: () => T): () => T {
 	let made: { readonly value: T } | undefined;
 	return () => (made ??= { value: make() }).value;
 }
+
+/** Like `memoize`, for a function of a text. It forgets all results when it has `limit` of them. */
+export function memoizeText<Value extends string | boolean>(
+	compute: (text: string) => Value,
+	limit = 10_000,
+): (text: string) => Value {
+	const known = new Map<string, Value>();
+	return text => {
+		let value = known.get(text);
+		if (value === undefined) {
+			if (known.size >= limit) {
+				known.clear();
+			}
+			value = compute(text);
+			known.set(text, value);
+		}
+		return value;
+	};
+}

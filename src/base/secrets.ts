@@ -1,3 +1,4 @@
+import { listRequiredTexts } from './formats/required-text.ts';
 import { startsReason } from './secret-forms/ordinary-words.ts';
 import { withoutRandomWords } from './random-words.ts';
 import { dataHeader, withoutQuotedData } from './secret-forms/secret-data.ts';
@@ -98,6 +99,9 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	[/\beyJ(?:[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*|[\w+/=-]{20,})/g, removed],
 ];
 
+/** The patterns for logins are the slowest. */
+const formatsWithoutAt = formats.filter(([pattern]) => !listRequiredTexts(pattern).every(text => text.includes('@')));
+
 /** Fast test before the patterns: most texts contain none of these. */
 export const suspicious =
 	/-----BEGIN|LS0tLS1C|@|pass|pwd|pw\b|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|identified|data|\[\]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value|env|\+ |sh: /i;
@@ -130,7 +134,8 @@ export function withoutKnownSecrets(text: string, known: Iterable<string> = []):
 type Remover = (text: string, mask: string) => string;
 
 function withoutForms(text: string, first: Remover): string {
-	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), text);
+	const possible = text.includes('@') ? formats : formatsWithoutAt;
+	const rest = possible.reduce((each, [pattern, to]) => each.replace(pattern, to), text);
 	return [first, ...removers].reduce((each, remove) => remove(each, removed), rest);
 }
 

@@ -5,9 +5,16 @@ import { diagnoseCommand } from './diagnose-command.ts';
 import { readFromEditorConsole } from './editor-console.ts';
 import { runProgram } from './program.ts';
 
-/** The most time-critical command starts without the code of the others. */
+/** The most time-critical commands start without the code of the others. */
 export async function run(args: readonly string[]): Promise<number> {
 	setLocalShell(process.platform, process.env);
 	readFromEditorConsole();
-	return args[0] === 'diagnose' ? runProgram(args, [diagnoseCommand]) : (await import('./main.ts')).run(args);
+	switch (args[0]) {
+		case 'diagnose':
+			return runProgram(args, [diagnoseCommand]);
+		case 'lint':
+			return runProgram(args, [(await import('./lint-command.ts')).lintCommand]);
+		default:
+			return (await import('./main.ts')).run(args);
+	}
 }

@@ -1,5 +1,7 @@
 import { atOnce } from '../base/at-once.ts';
+import { memoizeText } from '../base/memoize.ts';
 import { isSecretName, suspicious, withoutKnownSecrets, withoutSecretsIn } from '../base/secrets.ts';
+import { isObject } from '../base/shapes.ts';
 import type { Collected } from './collect.ts';
 import type { Facts } from '../model/facts.ts';
 import type { Listing } from '../model/kubernetes.ts';
@@ -31,10 +33,16 @@ export function* removingSecrets(
 		flagValues.set(String(value), stand);
 		return stand;
 	};
+	// Objects repeat most of their values.
+	const cleanersFor = (secrets: readonly string[]) => ({
+		quoted: memoizeText(text => withoutSecretsIn(text, secrets)),
+		word: memoizeText(text => withoutKnownSecrets(text, secrets)),
+	});
+	const [ofIdentities, ofOthers] = [cleanersFor([]), cleanersFor(known)];
 	const clean = (value: unknown, key: string): unknown => {
 		if (typeof value === 'string') {
-			const remove = isQuoted(value, key) ? withoutSecretsIn : withoutKnownSecrets;
-			return fixed.has(key) ? value : remove(value, identities.has(key) ? [] : known);
+			const { quoted, word } = identities.has(key) ? ofIdentities : ofOthers;
+			return fixed.has(key) ? value : (isQuoted(value, key) ? quoted : word)(value);
 		}
 		if (Array.isArray(value)) {
 			const items = value.map((item, index) =>
@@ -42,20 +50,20 @@ export function* removingSecrets(
 			);
 			return items.every((item, index) => item === value[index]) ? value : items;
 		}
-		if (typeof value !== 'object' || value === null) {
+		if (!isObject(value) || isPlainSample(value) || isHostFile(value, key)) {
 			return value;
 		}
-		if (isPlainSample(value) || isHostFile(value, key)) {
-			return value;
-		}
-		const entries = Object.entries(value).map(([name, item]) => [
-			name,
-			(key === 'flags' ? isSecretName(name) : isSecretField(value, name, item)) ? flagSecret(item) : clean(item, name),
-		]);
 		// Most values contain no secret and are not copied.
-		return entries.every(([name, item]) => item === Reflect.get(value, String(name)))
-			? value
-			: Object.fromEntries(entries);
+		let changed: [string, unknown][] | undefined;
+		for (const name of Object.keys(value)) {
+			const item = value[name];
+			const isSecret = key === 'flags' ? isSecretName(name) : isSecretField(value, name, item);
+			const result = isSecret ? flagSecret(item) : clean(item, name);
+			if (!Object.is(result, item)) {
+				(changed ??= []).push([name, result]);
+			}
+		}
+		return changed ? { ...value, ...Object.fromEntries(changed) } : value;
 	};
 	const cleaned: [string, unknown][] = [];
 	for (const [name, fact] of Object.entries(facts)) {
@@ -68,8 +76,10 @@ export function* removingSecrets(
 
 /** In other fields, a single word is a name, an ID or a setting. */
 function isQuoted(value: string, key: string): boolean {
-	return value.includes(' ') || value.includes('\n') || /message|note|line|error|reason|detail/i.test(key);
+	return value.includes(' ') || value.includes('\n') || isKeyOfText(key);
 }
+
+const isKeyOfText = memoizeText(key => /message|note|line|error|reason|detail/i.test(key));
 
 function isSecretArgument(before: unknown, word: unknown): boolean {
 	return (

@@ -48,6 +48,10 @@ const ofAnyProgram = [
 
 /** Replaces the passwords in the arguments of common clients, whose options do not say that they are secret. */
 export function withoutPasswordOptions(text: string, mask: string): string {
+	if (!/[\s"'\\=]/.test(text)) {
+		// One word is no command.
+		return text;
+	}
 	const named = anyProgram.test(text) ? commands.filter(({ program }) => program.test(text)) : [];
 	return [...ofAnyProgram, ...named.map(({ start }) => start)].reduce((rest, start) => {
 		const find = (at: number) => {

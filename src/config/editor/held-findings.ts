@@ -43,7 +43,8 @@ export function holdNewFindings(
 		[mark.line, mark.finding.check, mark.finding.severity, isTyped(mark) ? mark.finding.message : ''].join(' ');
 	const known = new Set(moved.map(identify));
 	const shown = now.filter(mark => known.has(identify(mark)) || isFinished(mark, lines, typing));
-	const hidden = moved.filter(mark => !isTyped(mark) && !shown.some(each => identify(each) === identify(mark)));
+	const shownIds = new Set(shown.map(identify));
+	const hidden = moved.filter(mark => !isTyped(mark) && !shownIds.has(identify(mark)));
 	return { lines, findings: shown.map(({ finding }) => finding), marks: [...shown, ...hidden] };
 }
 

@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
 import { nearest } from '../../base/nearest.ts';
 import { minorOf, type Version } from '../../base/version.ts';
 import type { Problem } from '../../model/finding.ts';
@@ -32,7 +33,7 @@ export function gapOf(component: Component): Gap | undefined {
 }
 
 /** A flag that no release in the tables has is a sign of an older one, unless the API version of kubeadm is too new for that. */
-function findOldRelease({ name, origin, root, settings }: Component): Gap | undefined {
+const findOldRelease = memoize(({ name, origin, root, settings }: Component): Gap | undefined => {
 	const isRecent =
 		origin === 'kubeadm' && (kubeadmApis[root.document.apiVersion]?.refused ?? Infinity) > newestKubernetes.minor;
 	const old = settings.find(
@@ -47,7 +48,7 @@ function findOldRelease({ name, origin, root, settings }: Component): Gap | unde
 		`1.${oldestMinor}`,
 	);
 	return { kind: 'unversioned', note, isOld: true };
-}
+});
 
 /** The gap in the tables of kinds, API versions and fields. */
 export function schemaGapOf({ bundle, targets }: Surroundings, newest = newestKubernetes.minor): Gap | undefined {

@@ -31,8 +31,9 @@ exact=${isExact ? 'yes' : ''}; limit=$1; kind=$2; p=$3; q="$2 $3"
 clean() { awk '${filter}'; }
 settings() { if [ -n "$exact" ]; then cat; else clean; fi; }
 has() { command -v "$1" >/dev/null; }
-say() { printf '%s\n' "$2" | put "$1"; }
-denied() { put "denied $1" </dev/null; }
+say() { case $2 in *[!A-Za-z0-9_./-]*) printf '%s\n' "$2" | put "$1" ;; *) printf '%s\t:%s:\n' "$1" "$2" ;; esac; }
+denied() { printf 'denied %s\t\n' "$1"; }
+modified() { say "modified $1" "$(stat -L -c %Y "$1")"; }
 hidden() {
 	d=$1
 	while [ ! -e "$d" ] && [ "$d" != . ]; do d=$(dirname -- "$d"); done
@@ -46,13 +47,13 @@ file() {
 	readable "$2" && [ -f "$2" ] || return 0
 	[ -z "$exact" ] || head -c 1048576 "$2" >/dev/null || { denied "$2"; return; }
 	head -c 1048576 "$2" | settings | put "$1 $2"
-	stat -L -c %Y "$2" | put "modified $2"
+	modified "$2"
 }
 blocks() { head -c 1048576 | awk '{ gsub(/\r/, "") } /^-----BEGIN/ { on = /^-----BEGIN CERTIFICATE-----$/ } on && /^(-----.*-----|[A-Za-z0-9+\/=]+)$/; /^-----END/ { on = 0 }'; }
 certificate() {
 	readable "$1" && [ -f "$1" ] || return 0
 	blocks <"$1" | put "certificate $1"
-	stat -L -c %Y "$1" | put "modified $1"
+	modified "$1"
 }
 certified() { SSL_CERT_FILE=/dev/null openssl x509 -pubkey -noout; }
 public() { openssl pkey -pubout -passin pass:; }
@@ -127,29 +128,31 @@ pki)
 certificate) certificate "$p" ;;
 pair)
 	c=${'$'}{p%%|*}; k=${'$'}{p#*|}
-	if [ -f "$k" ] && [ -r "$k" ]; then compare "$(certified <"$c")" "$(public <"$k")"
-	elif [ -e "$k" ] || hidden "$k"; then echo unknown; else echo missing; fi | put "$q" ;;
+	if [ -f "$k" ] && [ -r "$k" ]; then r=$(compare "$(certified <"$c")" "$(public <"$k")")
+	elif [ -e "$k" ] || hidden "$k"; then r=unknown; else r=missing; fi
+	say "$q" $r ;;
 kubeconfig)
 	readable "$p" && [ -f "$p" ] || exit 0
 	for n in server certificate-authority client-certificate client-key; do echo "$n=$(field $n)"; done | clean | put "$q"
-	stat -L -c %Y "$p" | put "modified $p"
+	modified "$p"
 	field certificate-authority-data | base64 -d | blocks | put "authority $p"
 	own=$(field client-certificate-data)
 	[ -n "$own" ] || exit 0
 	own=$(echo "$own" | base64 -d | blocks)
 	say "embedded $p" "$own"
-	[ -z "$(field client-key-data)" ] || compare "$(echo "$own" | certified)" "$(field client-key-data | base64 -d | public)" | put "paired $p" ;;
+	key=$(field client-key-data)
+	[ -z "$key" ] || say "paired $p" "$(compare "$(echo "$own" | certified)" "$(echo "$key" | base64 -d | public)")" ;;
 podlog)
 	readable /var/log/pods || exit 0
 	f=$(ls -td /var/log/pods/"$p"_*/*/*.log | head -n 1)
 	[ -n "$f" ] || { for d in /var/log/pods/"$p"_*; do readable "$d"; done; exit 0; }
-	d=$(dirname "$f"); n=$(ls "$d" | sed -n 's/^\([0-9]*\)\.log$/\1/p' | sort -n | tail -n 1); f=$d/$n.log
+	d=${'$'}{f%/*}; n=$(ls "$d" | sed -n 's/^\([0-9]*\)\.log$/\1/p' | sort -n | tail -n 1); f=$d/$n.log
 	readable "$f" || exit 0
 	say "$q" "$f"
-	stat -L -c %Y "$f" | put "modified $f"
+	modified "$f"
 	for g in $(ls -tr "$d" | grep -E '^[0-9]+\.log$' | tail -n 10); do echo "$(head -c 40 "$d/$g" | head -n 1 | cut -d ' ' -f 1) $(stat -L -c %Y "$d/$g")"; done | put "runs $f"
-	tail -n 300 "$f" | ending 300 | put "lines $f"
-	tail -n 300 "$d/$((n - 1)).log" | ending 300 | put "previous $f" ;;
+	ending 300 <"$f" | put "lines $f"
+	[ ! -f "$d/$((n - 1)).log" ] || ending 300 <"$d/$((n - 1)).log" | put "previous $f" ;;
 journal)
 	case $p in
 	/*) out= path=$p ;;
@@ -159,7 +162,7 @@ journal)
 		f=$path
 		readable "$f" || exit 0
 		out=$(tail -n 6000 "$f")
-		stat -L -c %Y "$f" | put "modified $f"
+		modified "$f"
 	fi
 	say "$q" "$f"
 	printf '%s\n' "$out" | thinned | ending 500 | put "lines $f" ;;

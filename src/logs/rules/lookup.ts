@@ -1,3 +1,4 @@
+import { listRequiredTexts } from '../../base/formats/required-text.ts';
 import type { KnownLine } from '../tally/line-reader.ts';
 import { logRules } from './index.ts';
 import type { Counting, Explanation, LogRule } from './rule.ts';
@@ -14,16 +15,29 @@ interface Found<Rule> {
 interface Entry<Rule = LogRule> {
 	readonly rule: Rule;
 	readonly pattern: RegExp;
+	/** A match contains all triples of one of these lists. */
+	readonly required: readonly (readonly number[])[];
 	/** The patterns of the rules of which it is a variant. */
 	readonly within: readonly RegExp[];
 }
+
+/** Hashes of the runs of three characters. A text that lacks one of those of another text does not contain it. */
+function listTriples(text: string): number[] {
+	const triples: number[] = [];
+	for (let at = 2; at < text.length; at++) {
+		triples.push((text.charCodeAt(at - 2) * 961 + text.charCodeAt(at - 1) * 31 + text.charCodeAt(at)) % tripleCount);
+	}
+	return triples;
+}
+
+const tripleCount = 8192;
 
 function entriesOf(rule: LogRule, within: readonly RegExp[] = []): Entry[] {
 	const { pattern: own, components, variants = [] } = rule;
 	const pattern = typeof own === 'string' ? new RegExp(own.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'i') : own;
 	return [
 		...variants.flatMap(variant => entriesOf({ pattern: own, components, ...variant }, [...within, pattern])),
-		{ rule, pattern, within },
+		{ rule, pattern, required: listRequiredTexts(pattern).map(listTriples), within },
 	];
 }
 
@@ -46,7 +60,11 @@ const longestMessage = 2000;
 
 /** The rules whose pattern is in the text, in the order of the table. */
 function* lookUp<Rule>(text: string, among: readonly Entry<Rule>[]): Generator<Found<Rule>> {
-	for (const { rule, pattern, within } of among) {
+	const present = new Uint8Array(tripleCount);
+	listTriples(text.toLowerCase()).forEach(triple => (present[triple] = 1));
+	const isPresent = (triple: number): boolean => present[triple] === 1;
+	const mayBeThere = (triples: readonly number[]): boolean => triples.every(isPresent);
+	for (const { rule, pattern, within } of among.filter(({ required }) => required.some(mayBeThere))) {
 		const found = pattern.exec(text);
 		if (found && within.every(each => each.test(text))) {
 			yield { rule, found };

@@ -26,9 +26,9 @@ export function isKubernetes(value: Uint8Array): boolean {
 	return magic.every((byte, at) => value[at] === byte);
 }
 
-/** Undefined if the bytes are not such an object, or are damaged. */
-export function decodeKubernetes(value: Uint8Array): KubernetesObject | undefined {
-	return readValue(value, objectIn);
+/** Undefined if the bytes are not such an object, or are damaged. Fields with a name of `skipped` are left out, at any depth. */
+export function decodeKubernetes(value: Uint8Array, skipped?: ReadonlySet<string>): KubernetesObject | undefined {
+	return readValue(value, bytes => objectIn(bytes, skipped));
 }
 
 /** One string field, such as `spec.nodeName`, without decoding the others. Undefined if the type has no such field. */
@@ -70,9 +70,9 @@ function unwrap(bytes: Uint8Array) {
 	return { apiVersion, kind, reference: `${apiVersion}#${kind}`, raw: bytesOf(envelope.get(2)?.at(-1)) };
 }
 
-function objectIn(bytes: Uint8Array): KubernetesObject {
+function objectIn(bytes: Uint8Array, skipped: Reading['skipped']): KubernetesObject {
 	const { apiVersion, kind, reference, raw } = unwrap(bytes);
-	const reading: Reading = { unknownFields: 0 };
+	const reading: Reading = { unknownFields: 0, skipped };
 	const isWhole = messageShape(reference) !== undefined;
 	const content = isWhole ? messageValue(raw, reference, reading) : metadataOf(raw, reading);
 	return {
@@ -99,6 +99,7 @@ function metadataOf(raw: Uint8Array, reading: Reading): Json {
 
 interface Reading {
 	unknownFields: number;
+	readonly skipped: ReadonlySet<string> | undefined;
 }
 
 function messageValue(bytes: Uint8Array, reference: string, reading: Reading): Json {
@@ -113,7 +114,9 @@ function messageValue(bytes: Uint8Array, reference: string, reading: Reading): J
 	for (const field of shape?.fields.values() ?? []) {
 		const values = fields.get(field.number);
 		known += values ? 1 : 0;
-		addField(object, field, values, reading);
+		if (!values || !reading.skipped?.has(field.name)) {
+			addField(object, field, values, reading);
+		}
 	}
 	reading.unknownFields += fields.size - known;
 	return shape?.isList ? (Object.values(object)[0] ?? []) : object;

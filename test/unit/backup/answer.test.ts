@@ -22,6 +22,17 @@ function names(cluster: StoredCluster, url: string): string[] {
 }
 
 describe('serving a backup like an API server', () => {
+	it('has the same cells for pods if it skips the fields that no column shows', () => {
+		const rowsOf = (query: string) => get(backupCluster(), `/api/v1/pods${query}`, 'as=Table').rows;
+		const [short, whole] = [rowsOf(''), rowsOf('?includeObject=Object')];
+		assert.ok(whole.length > 5 && whole.some(({ object }) => object.spec.volumes && object.metadata.managedFields));
+		assert.ok(short.every(({ object }) => object.metadata.managedFields === undefined));
+		assert.deepEqual(
+			short.map(({ cells }) => cells),
+			whole.map(({ cells }) => cells),
+		);
+	});
+
 	it('lists the objects at a revision', () => {
 		const configMaps = '/api/v1/namespaces/shop-system/configmaps';
 		assert.deepEqual(names(backupCluster(beforeDeletion), configMaps), ['billing']);

@@ -92,7 +92,8 @@ describe('the components of a host', () => {
 		);
 		const sent = output
 			.split('\n')
-			.map(line => atob(line.split('\t')[1] ?? ''))
+			.map(line => line.split('\t')[1] ?? '')
+			.map(value => (value.startsWith(':') ? value : atob(value)))
 			.join('\n');
 		for (const secret of [
 			'hunter2',

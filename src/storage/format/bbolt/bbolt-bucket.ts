@@ -21,8 +21,8 @@ export interface Entry {
 	readonly index: number;
 }
 
-/** Pages per bitmap. Bitmaps are allocated on first use, because a damaged file can claim any number of pages. */
-const pagesOfChunk = 32 * 1024;
+/** Pages per bitmap. Bitmaps are small and allocated on first use: a damaged file can claim any number of pages, and a lookup visits few. */
+const pagesOfChunk = 512;
 
 /** The pages visited in one traversal. A page that is referenced twice is reported and not followed, so each traversal ends. */
 export class Visited {

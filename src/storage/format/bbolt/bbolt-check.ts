@@ -34,7 +34,10 @@ export function* checkStructure(pages: Pages, used = new Visited()): Generator<u
 	const reachable = used.count;
 	const free = freelist ? yield* checkFreelist(pages, freelist.ids, used) : pages.count - reachable;
 	if (pages.meta.highWater > pages.count) {
-		pages.report(pages.count, t('The file is truncated: it has {0} of {1} pages.', pages.count, pages.meta.highWater));
+		pages.report(
+			pages.count,
+			t('The file is truncated: it has {0} of {1} {1|page|pages}.', pages.count, pages.meta.highWater),
+		);
 	}
 	return { pages: pages.count, reachable, free, isFreelistSynced: freelist !== undefined, keys };
 }
