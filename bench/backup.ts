@@ -7,13 +7,14 @@ import { startCluster } from '../test/support/etcd-cluster.ts';
 import { backupHistory, compactedBytes } from '../test/support/kubernetes-backup.ts';
 import { Writer } from '../test/support/load.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
+import { sized } from './size.ts';
 
 /**
  * Measures `quorum serve` on the database of a large cluster: 45,000 pods, 90,000 events and 15,000 other objects. They are
  * copies of objects that an API server wrote, with other names of the same length. Build first. The argument is the
  * path of a database to use instead.
  */
-const pods = 45_000;
+const pods = sized(45_000, 600);
 const eventfulPod = 'coredns-589f44dc88-djwz8';
 
 /** Clock ticks per second of Linux, in `/proc/PID/stat`. */

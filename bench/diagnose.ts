@@ -40,7 +40,7 @@ function untilState(command: string): Promise<number> {
 		let ms: number | undefined;
 		child.stdout.on('data', (text: Buffer) => {
 			started ??= performance.now();
-			ms ??= text.includes('The cluster works') ? performance.now() - started : undefined;
+			ms ??= text.includes('The cluster is up') ? performance.now() - started : undefined;
 		});
 		child.on('error', reject);
 		child.on('close', () => (ms === undefined ? reject(new Error('The state was not shown.')) : resolve(ms)));

@@ -2,9 +2,10 @@ import { withoutSecretsIn } from '../src/base/secrets.ts';
 import { lint } from '../src/config/lint/lint.ts';
 import { defaultSettings } from '../src/engine/check.ts';
 import '../test/support/fail-on-bugs.ts';
+import { sized } from './size.ts';
 
 /** `node bench/growth.ts` fails if the work on unusual input grows much faster than the input. */
-const [smallBytes, largeBytes] = [25_000, 200_000];
+const [smallBytes, largeBytes] = [25_000, sized(200_000, 25_000)];
 /** Linear work has a ratio of 8, quadratic work of 64. */
 const maxRatio = 24;
 /** Shorter times are noise. */
@@ -51,7 +52,7 @@ for (const [name, work] of Object.entries(works)) {
 	const largeMs = measureMs(work, largeBytes);
 	const ratio = largeMs / smallMs;
 	console.log(`${name}: ${largeMs.toFixed(0)} ms, ${ratio.toFixed(1)}× (limit ${maxRatio}×)`);
-	if (ratio > maxRatio) {
+	if (ratio > maxRatio && largeBytes > smallBytes) {
 		process.exitCode = 1;
 	}
 }

@@ -2,14 +2,15 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster } from '../test/support/etcd-cluster.ts';
+import { sized } from './size.ts';
 
 /**
  * Compares `quorum inspect DB hash` with `etcdutl snapshot status DB` on a database of 1 GiB: ratio of the wall times, and
  * memory. The file can be given as an argument.
  */
-const bytes = 1024 ** 3;
+const bytes = sized(1024, 8) * 1024 ** 2;
 const valueBytes = 16 * 1024;
-const rounds = 5;
+const rounds = sized(5, 1);
 const cli = join('dist', 'cli.js');
 
 interface Cost {

@@ -2,13 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { makeTempDir } from '../test/support/temp-dir.ts';
+import { sized } from './size.ts';
 
 /** Compares `quorum inspect` on a kubelet journal of 200 MiB with that of another built checkout: time and memory. */
 const [, , other, rounds = '3'] = process.argv;
 if (other === undefined) {
 	throw new Error('Usage: node bench/inspect-log.ts BUILT_CHECKOUT [ROUNDS]');
 }
-const bytes = 200 * 1024 ** 2;
+const bytes = sized(200, 1) * 1024 ** 2;
 
 interface Cost {
 	readonly wallMs: number;

@@ -2,14 +2,15 @@ import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster } from '../test/support/etcd-cluster.ts';
+import { sized } from './size.ts';
 
 /**
  * Measures `quorum inspect DB stats`, `keys`, and the summary on a database of 1,000,000 keys: wall time and memory. The
  * file can be given as an argument.
  */
-const keys = 1_000_000;
+const keys = sized(1_000_000, 1000);
 const valueBytes = 200;
-const rounds = 3;
+const rounds = sized(3, 1);
 const cli = join('dist', 'cli.js');
 
 interface Cost {

@@ -7,7 +7,7 @@ import { startKubeApiServer } from '../test/support/kube-apiserver.ts';
 import { Writer } from '../test/support/load.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
 import { LongestTurn } from './longest-turn.ts';
-import { eventOf, events, nodeOf, nodes, podOf, pods } from './large-cluster.ts';
+import { eventOf, events, nodeOf, nodes, podOf, pods, writeAll } from './large-cluster.ts';
 
 /**
  * Measures a large kubeconfig and a large cluster: `node bench/kubernetes.ts [CHECKOUT]`. Build first.
@@ -72,22 +72,6 @@ async function benchLists(): Promise<void> {
 	} finally {
 		await server.close();
 	}
-}
-
-/** Writes JSON directly to etcd, which is faster than through the API server. */
-async function writeAll(
-	writer: Writer,
-	count: number,
-	make: (index: number) => readonly [string, object],
-): Promise<void> {
-	let next = 0;
-	const work = async () => {
-		while (next < count) {
-			const [key, object] = make(next++);
-			await writer.put(`/registry/${key}`, Buffer.from(JSON.stringify(object)), 60_000);
-		}
-	};
-	await Promise.all(Array.from({ length: 32 }, work));
 }
 
 async function timed(work: () => Promise<unknown>): Promise<number> {

@@ -1,6 +1,9 @@
+import type { Writer } from '../test/support/load.ts';
+import { sized } from './size.ts';
+
 /** The objects of a large cluster, as an API server returns them. */
-export const pods = 20_000;
-export const events = 50_000;
+export const pods = sized(20_000, 200);
+export const events = sized(50_000, 500);
 export const nodes = 500;
 
 function metadataOf(name: string, index: number) {
@@ -145,4 +148,20 @@ export function nodeOf(index: number) {
 			},
 		},
 	] as const;
+}
+
+/** Writes JSON directly to etcd, which is faster than through the API server. */
+export async function writeAll(
+	writer: Writer,
+	count: number,
+	make: (index: number) => readonly [string, object],
+): Promise<void> {
+	let next = 0;
+	const work = async () => {
+		while (next < count) {
+			const [key, object] = make(next++);
+			await writer.put(`/registry/${key}`, Buffer.from(JSON.stringify(object)), 60_000);
+		}
+	};
+	await Promise.all(Array.from({ length: 32 }, work));
 }

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { manifestShapes } from './rendered-manifests.ts';
+import { sized } from './size.ts';
 
 /**
  * `npm run build && node bench/lint-large.ts [SHAPE…]` compares `quorum lint` on 1 MB and 10 MB of manifests with the YAML
@@ -55,8 +56,8 @@ for (const [name, textsOf] of Object.entries(manifestShapes)) {
 	}
 	const root = mkdtempSync(join(tmpdir(), 'quorum-bench-'));
 	try {
-		writeTexts(join(root, 'small'), textsOf(1_000_000));
-		const paths = writeTexts(join(root, 'large'), textsOf(10_000_000));
+		writeTexts(join(root, 'small'), textsOf(sized(1_000_000, 100_000)));
+		const paths = writeTexts(join(root, 'large'), textsOf(sized(10_000_000, 200_000)));
 		const [small, large] = [lint(join(root, 'small')), lint(join(root, 'large'))];
 		const alone = measure('-e', library, ...paths);
 		console.log(

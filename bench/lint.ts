@@ -8,6 +8,7 @@ import { findingsOf } from '../src/engine/diagnose.ts';
 import type { ParsedFile } from '../src/config/parse/index.ts';
 import { correctKubeadmFileOf, equivalentSchema, kubeadmFileOf, linesOf } from './lint-corpus.ts';
 import '../test/support/fail-on-bugs.ts';
+import { sized } from './size.ts';
 
 /**
  * Compares the linter with the validation of yaml-language-server, using an equivalent schema, alternating in one process.
@@ -123,7 +124,7 @@ for (const small of [correctKubeadmFileOf(300), kubeadmFileOf(300)]) {
 	const typed = `${indent}- name: request-timeout\n${indent}  value: "90s"`;
 	const markerCount = ours(small);
 	shown.next({ path: 'file:///bench.yaml', text: small }, before, { options });
-	for (let round = 0; round < 300; round++) {
+	for (let round = 0; round < sized(300, 5); round++) {
 		const part = typed.slice(0, 1 + (round % typed.length));
 		const line = at + part.split('\n').length - 1;
 		const typing = { first: line, last: line, isNewLine: part.endsWith('\n') };
@@ -152,7 +153,7 @@ for (const small of [correctKubeadmFileOf(300), kubeadmFileOf(300)]) {
 	}
 }
 
-const files = Array.from({ length: 1000 }, (_each, index) => ({
+const files = Array.from({ length: sized(1000, 10) }, (_each, index) => ({
 	path: `${index}.yaml`,
 	text: `# ${index}\n${kubeadmFileOf(86)}`,
 }));
@@ -162,6 +163,6 @@ const all = await timed(() =>
 		options,
 	),
 );
-console.log(`1000 files: ${(all / 1000).toFixed(2)} s`);
+console.log(`${files.length} files: ${(all / 1000).toFixed(2)} s`);
 const alone = await timed(() => files.map(({ text }) => parseAllDocuments(text)));
 console.log(`the same, only parsed by the YAML library: ${(alone / 1000).toFixed(2)} s`);

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
+import { assertClusterCanRun, ensureCluster } from '../scripts/setup/cluster.mjs';
 import { allNodes, installQuorum, onNode, untilNodeWorks } from '../test/cluster/lab-node.ts';
 import { diagnoseFrom } from '../test/cluster/node-reports.ts';
+import { cluster } from '../test/support/kubeadm-cluster.ts';
+import { sized } from './size.ts';
 
 /**
- * Times `quorum diagnose` without options on a node whose control plane is dead on all nodes. Needs the running lab
- * (`test/cluster/lab/cluster.sh up`), and leaves it healthy. Prints medians and their ratio to the goal.
+ * Times `quorum diagnose` without options on a node whose control plane is dead on all nodes. Needs root.
+ * Prints medians and their ratio to the goal.
  */
-const rounds = Number(process.argv[2] ?? 5);
+const rounds = Number(process.argv[2] ?? sized(5, 1));
 const defaultTimeoutMs = 5000;
 const goalMs = 3000 + defaultTimeoutMs;
 
@@ -33,11 +36,18 @@ async function measure(name: string, make: string, undo: string): Promise<void> 
 
 const signal = (name: string): string => `pkill -${name} -x 'etcd|kube-apiserver'`;
 
-await installQuorum('cp3');
-await measure('connections are refused', 'off', 'systemctl start kubelet');
-// Without the kubelet, which would restart them.
-await measure(
-	'etcd and the API servers hang',
-	`systemctl stop kubelet; ${signal('STOP')}`,
-	`${signal('CONT')}; systemctl start kubelet`,
-);
+await assertClusterCanRun();
+await ensureCluster();
+try {
+	await cluster.start();
+	await installQuorum('cp3');
+	await measure('connections are refused', 'off', 'systemctl start kubelet');
+	// Without the kubelet, which would restart them.
+	await measure(
+		'etcd and the API servers hang',
+		`systemctl stop kubelet; ${signal('STOP')}`,
+		`${signal('CONT')}; systemctl start kubelet`,
+	);
+} finally {
+	await cluster.stop();
+}

@@ -7,10 +7,11 @@ import { openWindow } from '../test/support/browser-window.ts';
 import { writeLargeDatabase } from '../test/support/large-database.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
 import { startVsCodeServer } from '../test/support/vscode-server.ts';
+import { sized } from './size.ts';
 
 /** Measures how fast the editor shows a sparse database of 8 GiB. Build with `--production` first. */
-const keys = 8192;
-const rounds = 5;
+const keys = sized(8192, 16);
+const rounds = sized(5, 1);
 const dir = makeTempDir('bench');
 const workspace = join(dir, 'workspace');
 const file = join(workspace, 'large.db');
@@ -41,7 +42,10 @@ try {
 			const since = performance.now();
 			await page.keyboard.press('Enter');
 			const frame = page.locator('iframe.webview.ready').filter({ visible: true }).contentFrame();
-			await frame.frameLocator('#active-frame').getByText('thing-008191').waitFor();
+			await frame
+				.frameLocator('#active-frame')
+				.getByText(`thing-${String(keys - 1).padStart(6, '0')}`)
+				.waitFor();
 			times.push(performance.now() - since);
 			await window.runCommand('View: Close All Editors');
 		}

@@ -1,16 +1,17 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parseJournal } from '../src/operations/journal.ts';
 import { startCluster } from '../test/support/etcd-cluster.ts';
+import { sized } from './size.ts';
 
 /**
  * Compares `quorum snapshot` with `etcdctl snapshot save` on a member of 1 GiB, alternating. The journal contains the time
  * until the file is saved, without its verification. Also measures the processor time of saving, which does not depend on
  * other load. The argument is the target folder, because the default for temporary files may be in memory.
  */
-const bytes = 1024 ** 3;
-const rounds = 5;
+const bytes = sized(1024, 8) * 1024 ** 2;
+const rounds = sized(5, 1);
 const median = (numbers: readonly number[]) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
 
 /** Processor time of all completed child processes in ms; Linux counts in ticks of 10 ms. */
@@ -19,26 +20,16 @@ const childrenMs = () => {
 	return (Number(fields[13]) + Number(fields[14])) * 10;
 };
 
-/** Runs in a child process that only saves. */
-const saveOnly = `
-	const { etcdExecutor } = await import(process.argv[1]);
-	const [, , endpoint, clusterId, path] = process.argv;
-	const signal = new AbortController().signal;
-	const run = { deadline: signal, timeoutMs: 600_000, cancelled: signal, tell: () => undefined };
-	await etcdExecutor({}, clusterId).act({ kind: 'etcd', endpoint, call: { name: 'snapshot', path } }, run);
-`;
-const executor = join(import.meta.dirname, '../src/operations/run/etcd/executor.ts');
-
-const folder = mkdtempSync(join(process.argv[2] ?? '.', 'bench-snapshot-'));
+const folder = mkdtempSync(resolve(process.argv[2] ?? '.', 'bench-snapshot-'));
 const cluster = await startCluster({ size: 1, quotaBytes: 8 * 1024 ** 3 });
 
 function run(command: string, args: readonly string[], env: NodeJS.ProcessEnv): Promise<number> {
-	return new Promise((resolve, reject) => {
+	return new Promise((done, reject) => {
 		const since = performance.now();
 		const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit'], env });
 		child.on('error', reject);
 		child.on('close', code =>
-			code === 0 ? resolve(performance.now() - since) : reject(new Error(`${command} ended with ${code}`)),
+			code === 0 ? done(performance.now() - since) : reject(new Error(`${command} ended with ${code}`)),
 		);
 	});
 }
@@ -73,7 +64,7 @@ try {
 		costs.saving.push(savingMs(state));
 		rmSync(path);
 		const since = childrenMs();
-		const own = ['--input-type=module', '-e', saveOnly, executor, cluster.endpoints.join(), id, path];
+		const own = [join(import.meta.dirname, 'save-only.ts'), cluster.endpoints.join(), id, path];
 		await run(process.execPath, own, process.env);
 		processor.saving.push(childrenMs() - since);
 		rmSync(path);

@@ -15,9 +15,10 @@ import {
 	makePod,
 	makeRunningCluster,
 } from './running-cluster.ts';
+import { sized } from '../size.ts';
 
 /** Unchanged facts are judged again each minute, so a shorter time would have that work by chance. */
-const idleSeconds = 120;
+const idleSeconds = sized(120, 2);
 /** The live view stores its first state when it has read all details, which can take a sampling window. */
 const keepingSeconds = 120;
 const memorySamples = 4;
@@ -48,7 +49,7 @@ export async function measureLarge(
 		await reportBlocks(window, 'comparing', () => measureComparison(window, activity));
 		await measureSearch(window);
 		const percent = await window.measureIdle(idleSeconds);
-		console.log(`idle for ${idleSeconds} s: ${percent.toFixed(1)} % of a core (goal: 3 %)`);
+		console.log(`idle for ${idleSeconds} s: ${percent.toFixed(1)} % of a core (goal: 2 %)`);
 	} finally {
 		isIdleOver = true;
 		await idle;

@@ -27,7 +27,7 @@ export class MeasuredWindow {
 		mkdirSync(workspace);
 		await packFolder(join(import.meta.dirname, 'host-probe'), otherVsix, 'local');
 		// The search for open ports is VS Code's own work, which only a remote window does.
-		const settings = { 'remote.autoForwardPorts': false };
+		const settings = { 'remote.autoForwardPorts': false, 'remote.autoForwardPortsSource': 'output' };
 		const own = { PROBE_PORT: String(port), XDG_STATE_HOME: join(dir, 'state') };
 		const window = await startWindow({ workspace, otherVsix, settings, env: { ...env, ...own } });
 		await openView(window);
