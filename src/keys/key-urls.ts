@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import { sleep } from '../base/node/wait.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
 import { calls } from '../etcd/client/calls.ts';
 import type { Budget } from '../etcd/client/member-client.ts';
@@ -30,6 +31,28 @@ export async function findKeyUrls(connection: Connection, access: Access, budget
 		const [own, other] = [given, former].map(urls => Promise.any(urls.map(identify)).catch(noneResponded));
 		const fallback = (await own) === undefined ? await other : undefined;
 		return fallback === undefined ? given : [fallback, ...given];
+	} finally {
+		close();
+	}
+}
+
+/** After another member has responded, the first one gets this long, so that a slow request is not repeated elsewhere. */
+const graceMs = 500;
+
+/** The first URL if it responds, or else the fastest of the others. */
+export async function findResponding(
+	urls: readonly string[],
+	access: Access,
+	budget: Budget,
+): Promise<string | undefined> {
+	const { clientOf, close } = clientsOf(access, budget);
+	const ask = async (url: string, index: number): Promise<string> => {
+		await clientOf(url).call(calls.memberList);
+		await sleep(index === 0 ? 0 : graceMs, budget.signal);
+		return url;
+	};
+	try {
+		return await Promise.any(urls.map(ask)).catch(noneResponded);
 	} finally {
 		close();
 	}

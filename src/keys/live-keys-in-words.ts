@@ -10,7 +10,7 @@ const maxCharacters = 200;
 
 export function rowInWords(row: KeyTreeRow): string {
 	const name = printable(bytesOf(row.name));
-	return row.kind === 'key' ? name : t('{0}  {1} keys', name, row.keys);
+	return row.kind === 'key' ? name : t('{0}  {1} {1|key|keys}', name, row.keys);
 }
 
 /** Locks first: the label, then its description. */
@@ -22,9 +22,9 @@ export function leasesInWords({ count, leases, locks }: LiveLeases): (readonly [
 		),
 		...leases.map(
 			({ id, secondsLeft, grantedSeconds, keys }) =>
-				[id, t('{0} s remaining of {1} s, {2} keys', secondsLeft, grantedSeconds, keys.length)] as const,
+				[id, t('{0} s remaining of {1} s, {2} {2|key|keys}', secondsLeft, grantedSeconds, keys.length)] as const,
 		),
-		...(count > leases.length ? [[t('{0} more leases', count - leases.length), ''] as const] : []),
+		...(count > leases.length ? [[t('{0} more {0|lease|leases}', count - leases.length), ''] as const] : []),
 	];
 }
 
@@ -36,7 +36,7 @@ export function valueInWords(
 	const { what, notes, text, isHidden } = decodeValue(key, value, reveal);
 	return {
 		about: [
-			t('{0}: revision {1}, version {2}, {3} bytes', printable(key), revision, version, value.length),
+			t('{0}: revision {1}, version {2}, {3} {3|byte|bytes}', printable(key), revision, version, value.length),
 			...(lease === undefined ? [] : [t('Deleted when lease {0} expires.', lease)]),
 			what,
 			...notes,

@@ -1,23 +1,20 @@
-import type { Duplex } from 'node:stream';
+import { setTimeout } from 'node:timers/promises';
 import { MiB } from '../base/bytes.ts';
-import { ExpectedError, messageOf } from '../base/errors.ts';
-import { t } from '../base/localize.ts';
+import { messageOf } from '../base/errors.ts';
 import { orAborted } from '../base/or-aborted.ts';
 import { sleep } from '../base/node/wait.ts';
-import { secureContextOf, type Access } from '../net/access.ts';
+import type { Access } from '../net/access.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
-import type { Etcd3, Etcd3Host, IKeyValue, Watcher } from '../etcd/client/etcd3.ts';
-import { GrpcError } from '../net/grpc-codes.ts';
-import { MemberClient } from '../etcd/client/member-client.ts';
+import type { Etcd3, IKeyValue, Watcher } from '../etcd/client/etcd3.ts';
+import { GrpcError, grpcCodes } from '../net/grpc-codes.ts';
 import { openRelay, type Relay } from '../net/relay.ts';
-import { errorOfCall } from '../net/request-failure.ts';
-import { targetOf } from '../etcd/client/target.ts';
-import { openSocket, silenceOfTls } from '../net/socket.ts';
+import { deadlineError, errorOfCall } from '../net/request-failure.ts';
 import { mapKeyOf } from '../storage/format/live-keys.ts';
 import type { KeyTreeRow } from '../storage/format/key-tree.ts';
 import { accessOf, type Secrets } from '../connect/connect.ts';
 import { findKeyUrls } from './key-urls.ts';
 import { KeyWatch, type WatchHost } from './key-watch.ts';
+import { MemberSockets, type FindUrls } from './member-sockets.ts';
 
 export type { LiveChange, WatchHost } from './key-watch.ts';
 
@@ -80,6 +77,7 @@ const shortestRestMs = 5;
 /** So many values of the largest size fit into one response. */
 const smallBatch = 16;
 const batchBytes = 2 * MiB;
+const reconnectPauseMs = 100;
 
 /** Keys, leases and users of a running cluster, with the library `etcd3`. Never changes data; close it after use. */
 export class LiveKeys {
@@ -94,15 +92,30 @@ export class LiveKeys {
 		this.#sockets = sockets;
 	}
 
-	static async open(connection: Connection, secrets: Secrets, timeoutMs: number): Promise<LiveKeys> {
+	/** `findLastKnown` gives the members that have become known since, for when the given endpoints fail. */
+	static async open(
+		connection: Connection,
+		secrets: Secrets,
+		timeoutMs: number,
+		findLastKnown?: () => Promise<Connection['lastKnown']>,
+	): Promise<LiveKeys> {
 		const access = await accessOf(connection, secrets);
-		const urls = await findKeyUrls(connection, access, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
-		return LiveKeys.openAt(urls, access, timeoutMs);
+		const findUrls = async (): Promise<string[]> => {
+			const lastKnown = (await findLastKnown?.()) ?? connection.lastKnown;
+			const budget = { timeoutMs, signal: AbortSignal.timeout(timeoutMs) };
+			return findKeyUrls({ ...connection, ...(lastKnown && { lastKnown }) }, access, budget);
+		};
+		return LiveKeys.openAt(await findUrls(), access, timeoutMs, findUrls);
 	}
 
 	/** Uses the first of the URLs that responds. */
-	static async openAt(urls: readonly string[], access: Access, timeoutMs: number): Promise<LiveKeys> {
-		const sockets = new MemberSockets(urls, access, timeoutMs);
+	static async openAt(
+		urls: readonly string[],
+		access: Access,
+		timeoutMs: number,
+		findUrls?: FindUrls,
+	): Promise<LiveKeys> {
+		const sockets = new MemberSockets(urls, access, timeoutMs, findUrls);
 		const { openEtcd3 } = await import('../etcd/client/etcd3.ts');
 		const relay = await openRelay(() => sockets.open());
 		return new LiveKeys(openEtcd3(relay, sockets), sockets, relay);
@@ -231,7 +244,7 @@ export class LiveKeys {
 			return (isPrefix ? builder.inRange(range) : builder.key(range.start)).watcher();
 		};
 		// The library would wait for the first connection without an end.
-		await this.count(key);
+		await this.revisionAt(key);
 		const inTime = AbortSignal.any([signal, AbortSignal.timeout(this.#sockets.timeoutMs)]);
 		const watch = new KeyWatch(create, host, error => this.#sockets.failure?.message ?? error.message);
 		const stop = (): void => {
@@ -293,6 +306,17 @@ export class LiveKeys {
 		return { users: accounts, roles: (await this.#ask(() => auth.roleList())).roles };
 	}
 
+	/** The ranges that the roles of a user may read. etcd tells every user its own. `end` is empty for a single key. */
+	async readableRanges(user: string): Promise<{ readonly start: string; readonly end: string }[]> {
+		const { auth } = this.#client;
+		const { roles } = await this.#ask(() => auth.userGet({ name: user }));
+		const answers = await Promise.all(roles.map(role => this.#ask(() => auth.roleGet({ role }))));
+		return answers
+			.flatMap(({ perm }) => perm)
+			.filter(({ permType }) => String(permType).toUpperCase() !== 'WRITE')
+			.map(({ key, range_end: end }) => ({ start: mapKeyOf(key), end: mapKeyOf(end) }));
+	}
+
 	async #range(start: string, end: string, how: Readonly<Record<string, unknown>>) {
 		const request = { key: bufferOf(start), range_end: bufferOf(end), serializable: true, ...how };
 		const { header, kvs, more, count } = await this.#ask(() => this.#client.kv.range(request));
@@ -302,92 +326,34 @@ export class LiveKeys {
 		return { keys, versions, changedAt, more, count: Number(count), revision: Number(header.revision) };
 	}
 
-	/** Converts the errors of the library. The reason for a missing connection is more precise than its own. */
+	/** Repeats a call at another member if its own one has stopped or hangs. All calls only read. */
 	async #ask<T>(work: () => PromiseLike<T>): Promise<T> {
-		try {
-			return await work();
-		} catch (error) {
-			const [, code = '', message = messageOf(error)] = /\b(\d{1,2}) [A-Z_]{2,20}: (.*)/s.exec(messageOf(error)) ?? [];
-			throw this.#sockets.failure ?? errorOfCall(new GrpcError(Number(code), message));
+		const sockets = this.#sockets;
+		const { url } = sockets;
+		for (let isFirst = true; ; isFirst = false) {
+			try {
+				// Before the call, whose deadline would pass while the login waits for a member that hangs.
+				await sockets.token();
+				return await work();
+			} catch (thrown) {
+				const error = readGrpcError(thrown);
+				const [isLate, isCut] = [error.code === grpcCodes.deadlineExceeded, error.code === grpcCodes.unavailable];
+				const isLost = isLate || isCut || thrown === sockets.failure;
+				// After a change of the member, the library refuses calls until it has connected again.
+				const isWorthRepeating = (isCut && sockets.hasJustChanged) || (isLost && isFirst && (await sockets.leave(url)));
+				if (!isWorthRepeating) {
+					// The reason for a missing connection is more precise than that of the library.
+					throw sockets.failure ?? (isLate ? deadlineError(sockets.timeoutMs, true) : errorOfCall(error));
+				}
+				await setTimeout(reconnectPauseMs);
+			}
 		}
 	}
 }
 
-/** Connects to the first endpoint that responds, again after a member has stopped. */
-class MemberSockets implements Etcd3Host {
-	readonly timeoutMs: number;
-	/** Why the last connection or login failed. */
-	failure: ExpectedError | undefined;
-	readonly #urls: readonly string[];
-	readonly #access: Access;
-	readonly #closed = new AbortController();
-	#token: Promise<string | undefined> | undefined;
-	/** A token that the user gave cannot be renewed. */
-	#isTokenRejected = false;
-
-	constructor(urls: readonly string[], access: Access, timeoutMs: number) {
-		this.#urls = urls;
-		this.#access = access;
-		this.timeoutMs = timeoutMs;
-	}
-
-	close(): void {
-		this.#closed.abort();
-	}
-
-	open(): Promise<Duplex> {
-		return this.#first(async (url, signal) => {
-			const target = targetOf(url, this.#access);
-			const context = target.url.protocol === 'https:' ? secureContextOf(this.#access) : undefined;
-			const { socket } = await openSocket(target.url, target.access, context, 'h2', signal);
-			// The library only sees that the relay disconnects. TLS 1.3 rejects a client certificate after the handshake.
-			let hasResponded = false;
-			socket.pause().once('data', () => (hasResponded = true));
-			return socket.on('error', error => {
-				const reason = context && !hasResponded ? silenceOfTls(error, this.#access) : error;
-				this.failure = new ExpectedError(t('{0}: {1}', url, reason.message));
-			});
-		});
-	}
-
-	token(): Promise<string | undefined> {
-		if (this.#isTokenRejected) {
-			return Promise.reject(new ExpectedError(t('The token is invalid or has expired.')));
-		}
-		const login = async (url: string, signal: AbortSignal) => {
-			const client = new MemberClient(url, this.#access, { timeoutMs: this.timeoutMs, signal });
-			return client.token().finally(() => client.close());
-		};
-		this.#token ??=
-			(this.#access.user ?? this.#access.token) === undefined ? Promise.resolve(undefined) : this.#first(login);
-		this.#token.catch(() => this.forgetToken());
-		return this.#token;
-	}
-
-	forgetToken(isRejected = false): void {
-		this.#isTokenRejected ||= isRejected && this.#access.token !== undefined;
-		this.#token = undefined;
-	}
-
-	async #first<T>(work: (url: string, signal: AbortSignal) => Promise<T>): Promise<T> {
-		const reasons: string[] = [];
-		for (const url of this.#urls) {
-			// The signal also ends an open connection, so the time limit must not outlast the attempt.
-			const late = new AbortController();
-			const timer = setTimeout(() => late.abort(), this.timeoutMs).unref();
-			try {
-				const result = await work(url, AbortSignal.any([this.#closed.signal, late.signal]));
-				this.failure = undefined;
-				return result;
-			} catch (error) {
-				reasons.push(t('{0}: {1}', url, messageOf(error)));
-			} finally {
-				clearTimeout(timer);
-			}
-		}
-		this.failure = new ExpectedError([t('No member responded.'), ...reasons].join(' '));
-		throw this.failure;
-	}
+function readGrpcError(error: unknown): GrpcError {
+	const [, code = '', message = messageOf(error)] = /\b(\d{1,2}) [A-Z_]{2,20}: (.*)/s.exec(messageOf(error)) ?? [];
+	return new GrpcError(Number(code), message);
 }
 
 function valueOf(pair: IKeyValue): LiveValue {

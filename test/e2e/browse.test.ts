@@ -161,7 +161,7 @@ describe('A context that is only expanded @release', function () {
 		await toggle(/^Warning events/);
 		await toggle(/^Workloads/);
 		await toggle(/^Nodes/);
-		const reasons = [/^worker-2not reporting/, /^checkoutCrashLoopBackOff · shop/, /^search-665.*ImagePullBackOff/];
+		const reasons = [/^worker-2not reporting/, /^checkoutCrashLoopBackOff · shop/, /^search-…hgqq4ImagePullBackOff/];
 		for (const text of [...reasons, /^checkout.*BackOff · ×3/]) await assertReadable(text);
 		assert.equal(await inView('Findings', /^shop\/checkout keeps restarting/).getAttribute('aria-expanded'), null);
 		await shoot('3-reasons');

@@ -181,9 +181,9 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 
 	it('shows the last members with their age after a reload, and connects with one click', async () => {
 		await window.reload();
-		await rowOf(window, /^prod.*m ago: 3\/3/).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^prod.*(?:just now|min ago): 3\/3/).waitFor({ timeout: 60_000 });
 		await rowOf(window, /^cp-\dwas leader/).waitFor();
-		await rowOf(window, /^staging.*m ago/).waitFor();
+		await rowOf(window, /^staging.*(?:just now|min ago)/).waitFor();
 		await window.screenshot('clusters-restored');
 		assert.equal(await window.page.locator('.sidebar .codicon-pass, .sidebar .codicon-star-full').count(), 0);
 		const before = await statusCalls(prod);
@@ -225,7 +225,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 				await pressInPlan(window, 'Run Plan');
 			}
 			await planOf(window, 'No changes were made').waitFor();
-			await rowOf(window, /^staging.*another cluster than before/).waitFor();
+			await rowOf(window, /^staging.*different cluster at this address/).waitFor();
 			await window.screenshot('clusters-other');
 		} finally {
 			await tunnel.close();

@@ -125,7 +125,7 @@ describe('The demo of `npm start` @release', function () {
 		await run.click();
 		await planOf(window, /Freed [\d.]+ MiB/).waitFor({ timeout: 90_000 });
 		await page.locator('h1').filter({ hasNotText: 'quota' }).waitFor();
-		await rowOf(window, 'Database fills its space quota').waitFor({ state: 'detached' });
+		await rowOf(window, 'Database is filling its space quota').waitFor({ state: 'detached' });
 		await screenshotInBothThemes('demo-repaired');
 		assert.ok((await fetchDatabaseSize('cp-2')) < 128 * MiB);
 	});

@@ -39,12 +39,12 @@ describe('A window on a cluster with a stopped member @release', () => {
 		await window.runCommand('Quorum: Diagnose etcd');
 		const page = webviewOf(window);
 		await page
-			.locator('header', { hasText: 'Sampling goes on' })
+			.locator('header', { hasText: 'Sampling continues' })
 			.locator('h1', { hasText: 'm2 is not running' })
 			.waitFor({ timeout: 60_000 });
 		await page.locator('.card', { hasText: 'Start m2 again with the existing data.' }).waitFor();
 		await window.screenshot('early-cause');
 		await page.locator('header', { hasText: 'diagnosed at' }).getByText('Export Report…').waitFor();
-		assert.equal(await page.getByText('Sampling goes on').count(), 0);
+		assert.equal(await page.getByText('Sampling continues').count(), 0);
 	});
 });

@@ -102,7 +102,9 @@ describe('A window with the files of two clusters @release', function () {
 		await window.runCommand('Quorum: Diagnose etcd');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first().click();
 		await tab(name).waitFor();
-		await page().getByText('Files of this cluster').waitFor();
+		await page()
+			.getByText(/files belongs? to this cluster\./)
+			.waitFor();
 	}
 
 	/** The filter applies after a delay, so rows of the former one can still be there. */
@@ -125,9 +127,9 @@ describe('A window with the files of two clusters @release', function () {
 	it('puts the findings of each cluster on its own files', async () => {
 		await openView(window);
 		await diagnose('staging');
-		await page().getByText('Files of this cluster: 1 of 5.').waitFor();
+		await page().getByText('1 of 5 files belongs to this cluster.').waitFor();
 		await diagnose('production');
-		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
+		await page().getByText('3 of 5 files belong to this cluster.').waitFor();
 		const text = (await page().locator('body').textContent()) ?? '';
 		assert.doesNotMatch(text, /a-staging|does not match the running etcd|kubeadm\.yaml:\d/);
 		await showOnlyMarkers('production:');
@@ -145,20 +147,20 @@ describe('A window with the files of two clusters @release', function () {
 	it('asks once about a file without evidence, and lets the user change the answer', async () => {
 		const question = page().locator('p', { hasText: 'Does kubeadm.yaml belong to this cluster?' });
 		await question.getByRole('link', { name: 'Yes' }).click();
-		await page().getByText('Files of this cluster: 4 of 5.').waitFor();
+		await page().getByText('4 of 5 files belong to this cluster.').waitFor();
 		await page().getByRole('link', { name: 'Choose Files…' }).click();
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'kubeadm.yaml' }).click();
 		await window.screenshot('files-choose');
 		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
-		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
+		await page().getByText('3 of 5 files belong to this cluster.').waitFor();
 		assert.equal(await question.count(), 0);
 	});
 
 	it('ignores a finding in all views together', async () => {
-		const quota = card('Database fills its space quota').locator('li');
+		const quota = card('Database is filling its space quota').locator('li');
 		await showOnlyMarkers('quota-near-limit');
 		await markers('prod-cp-1.yaml').waitFor();
-		await foldRow(rowOf(window, /^cp-\d \+2: Database fills/), 'open');
+		await foldRow(rowOf(window, /^cp-\d \+2: Database is filling/), 'open');
 		const row = rowOf(window, /cp-1\s*uses \d+ %/);
 		await pointInMenu(window, row, 'Ignore Here');
 		await window.page.keyboard.press('Enter');
@@ -204,7 +206,7 @@ describe('A window with the files of two clusters @release', function () {
 		await window.page.locator('.editor-instance .squiggly-warning').waitFor();
 		await window.screenshot('files-last-known-node');
 		await tab('production').click();
-		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
+		await page().getByText('3 of 5 files belong to this cluster.').waitFor();
 		assert.equal(await page().getByText('belong to this cluster?').count(), 0);
 	});
 });

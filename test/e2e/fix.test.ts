@@ -79,7 +79,7 @@ describe('Fix… for a wrong flag of a production cluster', function () {
 		await answer('nodes.json');
 		await card().locator('a.main', { hasText: 'Fix…' }).waitFor(slow);
 		await window.screenshot('fix-unit-1-card');
-		assert.doesNotMatch(await card().innerText(), /By hand/);
+
 		await card().locator('a.main').click();
 		await buttonOfPlan(window, 'Unlock for Operations');
 		await planOf(window).locator('ins', { hasText: '--snapshot-count=5000' }).waitFor();

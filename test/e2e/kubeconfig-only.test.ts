@@ -141,13 +141,15 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		rewrite(server.url, `https://127.0.0.1:${await freePort()}`);
 		await webviewOf(window).getByText('Not diagnosed yet').waitFor();
 		await diagnose('expired');
-		await webviewOf(window).locator('h1', { hasText: 'The API server does not respond.' }).waitFor();
+		await webviewOf(window).locator('h1', { hasText: 'The API server is not responding.' }).waitFor();
 		writeFileSync(expiredFile, '');
 	});
 
 	it('diagnoses for a user without permissions, and hides the result when the context is deleted', async () => {
 		await diagnose('dev');
-		await webviewOf(window).getByText('Checks that could not run').waitFor();
+		await webviewOf(window)
+			.getByText(/\d+ checks could not run/)
+			.waitFor();
 		await link('Copy Missing RBAC Role').waitFor();
 		await openView(window);
 		await window.screenshot('kubeconfig-denied');
@@ -167,7 +169,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await dialog().getByRole('button', { name: 'Allow', exact: true }).click();
 		await drawn(/leader/).waitFor({ timeout: 60_000 });
 		await server.stop();
-		const headline = webviewOf(window).locator('.top.error h1', { hasText: 'The API server does not respond.' });
+		const headline = webviewOf(window).locator('.top.error h1', { hasText: 'The API server is not responding.' });
 		await headline.waitFor();
 		await window.screenshot('kubeconfig-outage-live');
 		assert.equal(await webviewOf(window).locator('.plane .healthy, .node.leader').count(), 0);

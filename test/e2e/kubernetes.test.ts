@@ -299,7 +299,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		writeFileSync(file, `${head}controlPlaneEndpoint: ${new URL(cluster?.url ?? '').host}\n`);
 		await openFile(window, 'kubeadm.yaml');
 		await window.page.locator('.codelens-decoration a', { hasText: 'Preview Control Plane' }).first().click();
-		for (const line of [/Compared\swith\swhat\sruns\sin\shealthy/, /\+\setcd\s--data-dir=/]) {
+		for (const line of [/Compared\swith\swhat\s(?:runs|ran)\sin\shealthy/, /\+\setcd\s--data-dir=/]) {
 			await window.page.locator('.view-line', { hasText: line }).first().waitFor();
 		}
 		await window.screenshot('preview-changes');
@@ -316,7 +316,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await fold(/^Nodes/, 'open');
 		await rowOf(window, /^cp-1.*control-plane/).waitFor();
 		await cluster?.stop();
-		await rowOf(window, /^healthy.*API server does not respond/)
+		await rowOf(window, /^healthy.*API server is not responding/)
 			.locator('.codicon-error, .codicon-debug-disconnect')
 			.waitFor();
 		await window.page.locator('.sidebar .codicon-pass').first().waitFor({ state: 'detached' });
@@ -333,7 +333,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await page.getByRole('button', { name: 'Filter Contexts…' }).click();
 		await page.locator('.quick-input-widget input:visible').fill('Signed');
 		await page.keyboard.press('Enter');
-		const pane = page.locator('.pane', { hasText: /^Kubernetes.*Only contexts with "signed"/s });
+		const pane = page.locator('.pane', { hasText: /^Kubernetes.*Showing contexts that match "signed"/s });
 		await pane.locator('.monaco-list-row[aria-level="1"][aria-setsize="1"]', { hasText: 'signed-out' }).waitFor();
 		await window.screenshot('contexts-filtered');
 	});

@@ -71,8 +71,8 @@ describe('A window in which NOSPACE is repaired without a diagnosis @release', f
 
 	it('opens the card of a finding that is in no file', async () => {
 		await window.runCommand('View: Close All Editors');
-		await rowOf(window, /^m0: Database fills/).click();
-		await page().locator('.card:focus', { hasText: 'Database fills its space quota' }).waitFor();
+		await rowOf(window, /^m0: Database is filling/).click();
+		await page().locator('.card:focus', { hasText: 'Database is filling its space quota' }).waitFor();
 	});
 
 	it('raises the quota with the main button, and then ticks that step off', async () => {

@@ -86,7 +86,7 @@ describe('The logs and events of a cluster @release', function () {
 		window.page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
 	const tab = (name: RegExp) => window.page.locator('.tabs-container .tab', { hasText: name }).first();
 	const titleButton = (name: string) => window.page.locator(`.editor-actions [aria-label^="${name}"]`).first();
-	const podRow = () => rowOf(window, new RegExp(`^${pod}`));
+	const podRow = () => rowOf(window, /^web-(5d8f-|…)x7k2p/);
 
 	const choose = async (row: Locator, action: string, result: Locator) => {
 		await pointInMenu(window, row, action);

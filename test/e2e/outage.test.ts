@@ -64,7 +64,7 @@ describe('A window on a cluster that loses quorum @release', () => {
 
 	it('shows the diagnosis on a green page, without a notification', async () => {
 		await window.runCommand('Quorum: Diagnose etcd');
-		await headline(/3 of 3 members are healthy/).waitFor();
+		await webviewOf(window).locator('.top', { hasText: '3 of 3 members are healthy' }).waitFor();
 		await webviewOf(window).locator('header.healthy', { hasText: 'diagnosed at' }).waitFor();
 		assert.equal(await window.page.locator('.notification-list-item', { hasText: 'prod:' }).count(), 0);
 		await window.runCommand('Problems: Focus on Problems View');
@@ -76,7 +76,7 @@ describe('A window on a cluster that loses quorum @release', () => {
 		await rowOf(window, /^prod.*no quorum/).waitFor();
 		await rowOf(window, /^m0no response/).waitFor();
 		await headline(/^Reads and writes fail/).waitFor();
-		await statusBar(/prod: no quorum, 1\/3 respond$/).waitFor();
+		await statusBar(/prod: no quorum, 1\/3 respond\w* · m0 and m1 are not responding$/).waitFor();
 		await marker('etcd/quorum-lost').waitFor();
 		assert.equal(await webviewOf(window).locator('header.error').count(), 1);
 		assert.doesNotMatch(await rowOf(window, /^m1/).innerText(), /(?<!before: )leader/);
@@ -96,7 +96,7 @@ describe('A window on a cluster that loses quorum @release', () => {
 	it('shows in all four places that the members are back', async () => {
 		await Promise.all([cluster.member(0).restart(), cluster.member(1).restart()]);
 		await rowOf(window, /^prod.*3\/3 healthy/).waitFor();
-		await headline(/3 of 3 members are healthy/).waitFor();
+		await webviewOf(window).locator('.top', { hasText: '3 of 3 members are healthy' }).waitFor();
 		await statusBar(/prod: 3\/3 healthy$/).waitFor();
 		await marker('etcd/quorum-lost').waitFor({ state: 'detached' });
 		await marker('etcd/member-unreachable').waitFor({ state: 'detached' });

@@ -56,7 +56,7 @@ describe('A window with an untrusted workspace', function () {
 	it('lints the workspace', async () => {
 		await window.runCommand('Quorum: Lint Workspace');
 		await window.page.locator('.markers-panel', { hasText: 'clusterNam' }).waitFor();
-		await notification(window, /Lint Workspace: Errors: \d/);
+		await notification(window, /Lint Workspace: \d+ errors?/);
 		await window.screenshot('lint-workspace');
 		assert.ok(!existsSync(started()));
 	});

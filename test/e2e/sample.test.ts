@@ -55,7 +55,7 @@ describe('A window of a new user @release', () => {
 
 	const waitForDiagnosis = () =>
 		webviewOf(window)
-			.locator('header', { hasText: /checks passed: \d+/ })
+			.locator('header', { hasText: /\d+ checks passed/ })
 			.waitFor();
 
 	it('has `quorum` in the first terminal, although nothing else has activated the extension', async () => {

@@ -75,7 +75,7 @@ describe('A window with a faulty cluster', function () {
 		await window.screenshot('diagnosed');
 		assert.match(await rowOf(window, /^cp-2/).innerText(), /follower|leader/);
 		assert.match(await rowOf(window, /^cp-3/).innerText(), /learner/);
-		for (const finding of ['cp-3: Learner has not been promoted', 'Database fills its space quota']) {
+		for (const finding of ['cp-3: Learner has not been promoted', 'Database is filling its space quota']) {
 			await rowOf(window, finding).waitFor();
 		}
 	});

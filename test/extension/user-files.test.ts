@@ -49,7 +49,7 @@ describe('An error in the manifest of a member that is down', () => {
 	});
 
 	it('is the cause in the window, as on the command line', () => {
-		assert.match(expected, /m2 does not start.*quota-backend-byte\b/);
+		assert.match(expected, /m2 cannot start.*quota-backend-byte\b/);
 		assert.equal(firstCause(explain(live)), expected);
 	});
 

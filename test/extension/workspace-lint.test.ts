@@ -34,7 +34,7 @@ describe('Lint Workspace', () => {
 
 	it('marks files that are not open, except excluded ones, and counts those that it could not check', async () => {
 		assert.deepEqual(checksIn('a/kubeadm.yaml'), []);
-		assert.match(await lint(), /^Errors: \d+, warnings: \d+, info: \d+\. Could not check \d+ files?\.$/);
+		assert.match(await lint(), /^\d+ errors?, \d+ warnings?, \d+ info\. Could not check \d+ files?\.$/);
 		assert.deepEqual(
 			['a', 'b', 'c', 'd'].flatMap(name => checksIn(`${name}/kubeadm.yaml`)),
 			[...typo, ...typo, ...typo, ...typo],

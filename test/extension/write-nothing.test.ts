@@ -136,8 +136,9 @@ describe('With a locked connection,', function () {
 			runs.set(command, await runAllChoices(command));
 			assert.deepEqual(unexpected(), [], command);
 		}
-		assert.ok((runs.get('quorum.operateCluster') ?? 0) >= 8, 'not all choices were tested');
-		assert.ok((runs.get('quorum.operateMember') ?? 0) >= 7, 'not all choices were tested');
+		// The lists omit what the live state rules out, such as canceling a downgrade.
+		assert.ok((runs.get('quorum.operateCluster') ?? 0) >= 6, 'not all choices were tested');
+		assert.ok((runs.get('quorum.operateMember') ?? 0) >= 5, 'not all choices were tested');
 		assert.ok(sent().length > 100, `only ${sent().length} calls were recorded`);
 	});
 

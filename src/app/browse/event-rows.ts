@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
+import { formatAgo } from '../../base/rough-duration.ts';
 import { ageInMinutes } from '../../base/short-age.ts';
 import { lookUp } from '../../kubernetes/analysis/lookup.ts';
 import type { EventLink } from '../../kubernetes/events/correlation.ts';
@@ -64,7 +65,7 @@ export function makeEventSection(events: ShownEvents, notes: readonly string[], 
 
 function makeEventRow(group: EventGroup, links: readonly EventLink[], now: number): Row {
 	const about = group.object ?? group.objects[0];
-	const ages = [...new Set([group.first, group.last].map(at => t('{0} ago', ageInMinutes(now - at))))];
+	const ages = [...new Set([group.first, group.last].map(at => formatAgo(now - at)))];
 	const count = `${group.isLowerBound ? '≥' : '×'}${group.count}`;
 	return {
 		id: group.key,

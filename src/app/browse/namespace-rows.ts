@@ -74,14 +74,14 @@ async function listKindRows(cluster: ReadableCluster, known: Kinds, namespace: s
 		id: 'other kinds',
 		label: t('Other kinds'),
 		description: String(unknown.length),
-		details: [t('It is not known whether they have objects.')],
+		details: [t('These kinds were not checked for objects.')],
 		icon: 'ellipsis',
 		children: () => pageRows(unknown, kind => makeRow(kind)),
 	};
 	const rows = [
 		...filled,
 		...(unknown.length > 0 ? [others] : []),
-		...(denied > 0 ? [makeNoteRow('denied', t('Kinds that this user cannot list: {0}', denied))] : []),
+		...(denied > 0 ? [makeNoteRow('denied', t('No permission to list {0} {0|kind|kinds}', denied))] : []),
 		...(known.failed.length > 0 ? [makeNoteRow('failed', t('No response from {0}', namesOf(known.failed)))] : []),
 	];
 	return rows.length > 0 ? rows : [makeEmptyRow()];
@@ -101,7 +101,9 @@ async function probeKind(
 ): Promise<TablePage | 'denied' | undefined> {
 	try {
 		signal.throwIfAborted();
-		return await readTable(cluster, kind, { ...(namespace !== undefined && { namespace }), limit: 1 }, signal);
+		// A file does not say how many objects follow.
+		const limit = cluster.client.server.protocol === 'file:' ? pageSizes.first : 1;
+		return await readTable(cluster, kind, { ...(namespace !== undefined && { namespace }), limit }, signal);
 	} catch (error) {
 		if (error instanceof ExpectedError || signal.aborted) {
 			return error instanceof PermissionError ? 'denied' : undefined;

@@ -35,20 +35,33 @@ export function describeUnreadyPod(pod: KubeObject, { facts }: Pick<Seen, 'facts
 	return status === 'Running' ? 'NotReady' : status;
 }
 
-export function makePodRow(pod: KubeObject, seen: Seen, name = pod.metadata.name, ...more: readonly string[]): Row {
+export function makePodRow(pod: KubeObject, seen: Seen, name = shortenName(pod), ...more: readonly string[]): Row {
+	return makeRow(pod, seen, name, [nodeNameOf(pod), ...more]);
+}
+
+/** For the list of its node. */
+export function makeLocalPodRow(pod: KubeObject, seen: Seen): Row {
+	const { namespace, name } = pod.metadata;
+	return { ...makeRow(pod, seen, shortenName(pod), [namespace]), id: `${namespace}/${name}` };
+}
+
+/** The hash of its ReplicaSet would push the reason of an unready pod out of sight. */
+function shortenName(pod: KubeObject): string {
+	const { name, labels } = pod.metadata;
+	const hash = labels?.['pod-template-hash'];
+	return hash && !isPodReady(pod) ? name.replace(`-${hash}-`, '-…') : name;
+}
+
+function makeRow(pod: KubeObject, seen: Seen, label: string, place: readonly (string | undefined)[]): Row {
 	const problems = findProblems(seen, pod);
 	const restarts = containerStatusesOf(pod).reduce((sum, each) => sum + each.restarts, 0);
-	const words = [
-		nodeNameOf(pod),
-		...more,
-		restarts === 1 ? t('1 restart') : restarts > 1 && t('{0} restarts', restarts),
-	];
+	const words = [...place, restarts > 0 && t('{0} {0|restart|restarts}', restarts)];
 	return {
 		id: pod.metadata.name,
-		label: name,
+		label,
 		description: joinWords(isPodReady(pod) ? problems[0]?.title : describeUnreadyPod(pod, seen), ...words),
 		mark: markPod(pod, seen),
-		details: problems.map(({ message }) => message),
+		details: [...(label.includes('…') ? [pod.metadata.name] : []), ...problems.map(({ message }) => message)],
 		object: referenceOf(pod),
 	};
 }

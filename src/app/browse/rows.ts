@@ -32,7 +32,7 @@ export interface Row {
 	readonly findings?: readonly Finding[];
 	/** The objects that it stands for. It shows the worst state of them. */
 	readonly scope?: { readonly namespace: string | undefined; readonly kind?: string; readonly name?: string };
-	/** Requests the children from the API server. */
+	/** Requests children from the API server. They come before the others. */
 	readonly load?: () => Promise<readonly Row[]>;
 }
 

@@ -31,7 +31,7 @@ export function progressList(
 ): Html {
 	const items = steps.map(({ step, doneAt, note, isNext }) => {
 		if (doneAt !== undefined) {
-			const done = [t('Seen as done at {0}.', formatClock(doneAt, now)), note ?? ''].join(' ');
+			const done = [t('Verified at {0}.', formatClock(doneAt, now)), note ?? ''].join(' ');
 			return html`<li class="step-done">
 				<span class="step">${prose(step.text)}</span> <span class="done-at">${done}</span>
 			</li>`;
@@ -60,7 +60,7 @@ function openStep(step: ActionStep, links: PageLinks, buttons: readonly CardActi
 			</div>`,
 	);
 	const { terminalFor: _terminalFor, ...withoutTerminal } = links;
-	const byHand = step.byHand && folded(t('Steps without the plan'), stepList(step.byHand, withoutTerminal));
+	const byHand = step.byHand && folded(t('Manual steps'), stepList(step.byHand, withoutTerminal));
 	if (!isByButton || commands.length === 0) {
 		return html`${prose(stepText(step), copy)}${commands}${byHand}`;
 	}

@@ -87,7 +87,11 @@ function explainMissing({ members }: Trends, drawn: readonly Figure[]): Html | u
 				drawn.includes('fsyncP99') ? '' : t('WAL fsync: no write was measured yet.'),
 				drawn.includes('peerRoundTrip') || members.length === 1 ? '' : t('Peer round trip: measured every 30 s.'),
 			]
-		: [isResponding && !drawn.includes('fsyncP99') ? t('Charts of latency need access to `/metrics` of etcd.') : ''];
+		: [
+				isResponding && !drawn.includes('fsyncP99')
+					? t('Latency charts need access to the etcd `/metrics` endpoint.')
+					: '',
+			];
 	const text = sentences.join(' ').trim();
 	return text === '' ? undefined : html`<p class="dim">${prose(text)}</p>`;
 }

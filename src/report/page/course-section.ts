@@ -11,7 +11,7 @@ const maxShown = 8;
 /** Of the timeline, the line about a recovery, and what the cards show of the course. */
 export const courseStyle = `
 .recovered { font-weight: 600; } .recovered::before, .resolved h3::before, .done-at::before { content: '✓ ' / ''; color: var(--good); font-weight: 700; }
-.since, .done-at { color: var(--dim); font-size: .92em; } .since { margin-inline-start: 6px; white-space: nowrap; } .done-at { display: block; } .step-done > .step { color: var(--dim); text-decoration: line-through; }
+.since, .done-at { color: var(--dim); font-size: .92em; } .since { white-space: nowrap; } .resolved .since { margin-inline-start: 6px; } .done-at { display: block; } .step-done > .step { color: var(--dim); text-decoration: line-through; }
 .next { font-weight: 600; } .card:focus { outline: 2px solid var(--vscode-focusBorder, var(--link)); outline-offset: 1px; } .card { scroll-margin: 12px; }
 .resolved { border: 1px solid var(--line); border-inline-start: 4px solid var(--good); padding: 6px 12px; margin: 0 0 10px; } .resolved h3 { font-weight: 400; }
 .timeline { margin-top: 20px; } .timeline ol { list-style: none; margin: 0; padding: 0; }
@@ -70,7 +70,7 @@ export function timelineSection(course: Course | undefined): Html | undefined {
 /** Also what still lasts, and the start of watching. Newest first. */
 export function listTimeline({ timeline, changes, outage, troubles, plans, firstSeenAt }: Course): TimelineEntry[] {
 	const entries: TimelineEntry[] = [
-		{ kind: 'gap', text: t('Quorum began to watch'), at: firstSeenAt },
+		{ kind: 'gap', text: t('Quorum started watching'), at: firstSeenAt },
 		...timeline,
 		...changes,
 		...troubles.flatMap(trouble => describeFault(trouble) ?? []),

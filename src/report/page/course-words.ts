@@ -22,7 +22,7 @@ export function formatLength({ start, end }: Period): string {
 }
 
 export function describeStart({ at, after }: Moment, now: number): string {
-	return after === undefined ? t('since {0}', formatClock(at, now)) : t('since {0} or earlier', formatClock(at, now));
+	return after === undefined ? t('since {0}', formatClock(at, now)) : t('first seen {0}', formatClock(at, now));
 }
 
 export function describeRecovery(period: Period, now: number): string {

@@ -118,7 +118,7 @@ function heading(
 	return html`<header>
 		<h3>${title}</h3>
 		${urgency && html`<span class="urgency">${urgency}</span>`} ${since && html`<span class="since">${since}</span>`}
-		${certainty && html`<span class="dim">(${certainty})</span>`} ${where && html`<p>${where}</p>`}
+		${certainty && html`<span class="certainty">${certainty}</span>`} ${where && html`<p>${where}</p>`}
 	</header>`;
 }
 

@@ -21,8 +21,8 @@ export function gapsLine(report: Report): Html | undefined {
 		verdict.kind === 'unknown' ? [{ check, reason: verdict.reason }] : [],
 	);
 	const counts = [
-		...(unknown.length > 0 ? [t('Checks that could not run: {0}', unknown.length)] : []),
-		...(notes.length > 0 ? [t('Notes about unread files or disabled checks: {0}', notes.length)] : []),
+		...(unknown.length > 0 ? [t('{0} {0|check|checks} could not run', unknown.length)] : []),
+		...(notes.length > 0 ? [t('{0} {0|note|notes} about unread files or disabled checks', notes.length)] : []),
 	];
 	const reasons = [...Map.groupBy(unknown, ({ reason }) => reason)].map(
 		([reason, each]) =>

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { isMostlyUnknown, findingsOf, type Report } from '../../engine/diagnose.ts';
 import type { KeptRun, Measured } from '../kept-run.ts';
 import { quotaPercent, severityWord } from '../report-words.ts';
@@ -39,7 +40,7 @@ export function historySection(current: KeptRun, earlier: readonly KeptRun[] = [
 			String,
 		),
 	];
-	const age = formatDuration(current.report.takenAt - first.report.takenAt);
+	const age = formatRoughly(current.report.takenAt - first.report.takenAt);
 	const caption = t('Last {0} runs in {1}, highest value of all members', runs.length, age);
 	return html`${chartTable(
 		caption,
@@ -96,7 +97,7 @@ function runLink(report: Report, now: Report, { compareWith }: PageLinks): Html 
 	const severity = findingsOf(report)[0]?.severity;
 	const worst = (severity ?? 'info') === 'info' && (report.crashed || isMostlyUnknown(report)) ? 'unknown' : severity;
 	const sign = { error: '✕', warning: '!', unknown: '?', info: '✓', none: '✓' }[worst ?? 'none'];
-	const age = t('{0} ago', formatDuration(now.takenAt - report.takenAt));
+	const age = t('{0} earlier', formatRoughly(now.takenAt - report.takenAt));
 	const doubt = report.crashed ? t('Could not check everything.') : t('Most checks could not run.');
 	const title = worst ? `${age}: ${worst === 'unknown' ? doubt : severityWord(worst)}` : age;
 	const content = html`<span class="visually-hidden">${title}</span><span aria-hidden="true">${sign}</span>`;

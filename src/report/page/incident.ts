@@ -3,7 +3,7 @@ import { utcTime } from '../../base/utc-time.ts';
 import { explain } from '../../engine/explain.ts';
 import type { Report } from '../../engine/report.ts';
 import type { Course, TimelineEntry } from '../../model/course.ts';
-import { headlineOf } from '../headline.ts';
+import { splitHeadline } from '../headline.ts';
 import { anomaliesInMarkdown, leadsInMarkdown } from '../lead-text.ts';
 import { documentOf, literal, table } from '../markdown-text.ts';
 import { causeSections } from '../markdown.ts';
@@ -18,29 +18,43 @@ export interface Incident {
 }
 
 /** What the page of a cluster shows of an incident, as Markdown for a post-mortem. */
-export function toIncident({ name, report, course }: Incident, quorum: string): string {
-	const explained = explain(report);
-	const now = course?.seenAt ?? report.takenAt;
-	const headline = headlineOf(explained);
-	const ended = (course?.resolved ?? []).map(trouble => [
-		`### ${literal(trouble.title)} (${describeResolution(trouble, now)})`,
-		'',
-		...[trouble.cause?.text ?? [], trouble.cause?.evidence ?? []].flat().map(sentence => `- ${literal(sentence)}`),
-	]);
-	const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+export function toIncident(incident: Incident, quorum: string): string {
+	const { name, report, course } = incident;
 	return documentOf([
-		[`# ${t('Incident in {0}', literal(name))}`],
-		[
-			t('Created at {0} by Quorum {1}.', utcTime(now), literal(quorum)),
-			t('Times without a zone are in {0}.', literal(timeZone)),
-		],
-		[headline === undefined ? '' : `**${literal(headline)}**`],
-		...(course ? [[`## ${t('Timeline')}`], listInTable(listTimeline(course).toReversed(), now)] : []),
-		...causeSections(explained),
-		...(ended.length > 0 ? [[`## ${t('Resolved')}`], ...ended] : []),
+		...listHead(t('Incident in {0}', literal(name)), incident, quorum),
+		...timelineSections(course),
+		...causeSections(explain(report)),
+		...resolvedSections(course),
 		...leadsInMarkdown(report),
 		...anomaliesInMarkdown(report),
 	]);
+}
+
+export function listHead(title: string, { report, course }: Incident, quorum: string): string[][] {
+	const headline = splitHeadline(explain(report));
+	const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+	return [
+		[`# ${title}`],
+		[
+			t('Created at {0} by Quorum {1}.', utcTime(course?.seenAt ?? report.takenAt), literal(quorum)),
+			t('Times without a zone are in {0}.', literal(timeZone)),
+		],
+		[headline === undefined ? '' : `**${literal(headline.sentence)}**`],
+		[literal(headline?.detail ?? '')],
+	];
+}
+
+export function resolvedSections(course: Course | undefined): string[][] {
+	const ended = course?.resolved.map(trouble => [
+		`### ${literal(trouble.title)} (${describeResolution(trouble, course.seenAt)})`,
+		'',
+		...[trouble.cause?.text ?? [], trouble.cause?.evidence ?? []].flat().map(sentence => `- ${literal(sentence)}`),
+	]);
+	return ended?.length ? [[`## ${t('Resolved')}`], ...ended] : [];
+}
+
+export function timelineSections(course: Course | undefined): string[][] {
+	return course ? [[`## ${t('Timeline')}`], listInTable(listTimeline(course).toReversed(), course.seenAt)] : [];
 }
 
 function listInTable(entries: readonly TimelineEntry[], now: number): string[] {

@@ -38,5 +38,7 @@ function place({ location, source }: LeadItem, { fileAt }: PageLinks): Html | un
 }
 
 function itemLinks(item: LeadItem, { linksOfLead }: PageLinks): Html[] {
-	return (linksOfLead?.(item) ?? []).map(({ href, label }) => html` · <a href="${href}">${label}</a>`);
+	return (linksOfLead?.(item) ?? []).map(
+		({ href, label }) => html` · <a class="item-link" href="${href}">${label}</a>`,
+	);
 }

@@ -16,7 +16,7 @@ import { html, type Html } from './html.ts';
 import { latencySection } from './latency-section.ts';
 import type { PageLinks } from './links.ts';
 import { membersSection, type ShownMember } from './members-section.ts';
-import { countChecks, headerOf, mainOf } from './page.ts';
+import { countChecks, headerOf, mainOf, type StateParts } from './page.ts';
 
 /** What the editor adds to the page of a cluster. */
 export interface LiveView {
@@ -42,8 +42,8 @@ export interface LiveView {
 
 /** The content of a cluster's page in the editor. Without a run, nothing is known of the cluster yet. */
 export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live: LiveView): Html {
-	const { level, alertLevel, sentence } = live.health;
-	const health = { level: alertLevel, sentence };
+	const { level, alertLevel } = live.health;
+	const health = { ...live.health, level: alertLevel };
 	const about = [live.name, live.status, run && live.diagnosis ? countChecks(run.report) : ''];
 	const findings =
 		run && (live.diagnosis || findingsOf(run.report).length > 0)
@@ -61,7 +61,7 @@ export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live:
 }
 
 /** A cluster that was not watched, such as an opened report, has the figures of its diagnoses instead of charts. */
-function statePart({ report, facts, controlPlane }: ReportedRun, links: PageLinks, live: LiveView): Html {
+function statePart({ report, facts, controlPlane }: ReportedRun, links: PageLinks, live: LiveView): StateParts {
 	const { diagnosis, trends } = live;
 	const hasCharts = trends !== undefined && trends.members.length > 0;
 	const history =
@@ -69,6 +69,10 @@ function statePart({ report, facts, controlPlane }: ReportedRun, links: PageLink
 		(hasCharts
 			? earlierRuns(diagnosis.report, diagnosis.earlier, links)
 			: historySection(keptRunOf(diagnosis.report, facts), diagnosis.earlier, links));
-	return html`${membersSection(report, facts, live.members)}${controlPlane && controlPlaneSection(controlPlane, report)}
-	${hasCharts ? chartsSection(trends, live.formatTime) : latencySection(facts)}${live.access}${history}`;
+	return {
+		members: membersSection(report, facts, live.members),
+		controlPlane: controlPlane && controlPlaneSection(controlPlane, report),
+		figures: html`${hasCharts ? chartsSection(trends, live.formatTime) : latencySection(facts)}${history}`,
+		rest: live.access,
+	};
 }

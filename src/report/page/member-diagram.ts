@@ -66,7 +66,7 @@ function hintOf(alive: number, voters: number): string {
 }
 
 function quorumWords(alive: number, voters: number): string {
-	return t('{0} of {1} voters respond, {2} are required.', alive, voters, quorumOf(voters));
+	return t('{0} of {1} {1|voter|voters} {0|is|are} responding. A quorum needs {2}.', alive, voters, quorumOf(voters));
 }
 
 function isInUpperHalf(index: number, count: number): boolean {
@@ -122,7 +122,7 @@ function node(
 	const { alive, voters } = quorum;
 	const text = reachable
 		? t('Without {0}: {1}', label, toleranceOf(summary.isLeaderless ? alive : alive - 1, voters))
-		: t('{0} does not respond. {1}', label, toleranceOf(alive, voters));
+		: t('{0} is not responding. {1}', label, toleranceOf(alive, voters));
 	return html`<label><input type="radio" name="without" value="${label}" />${look}<output>${text}</output></label>`;
 }
 
@@ -150,9 +150,13 @@ export function shortened(label: string): string {
 function toleranceOf(alive: number, voters: number): string {
 	const left = alive - quorumOf(voters);
 	if (left < 0) {
-		return t('{0} of {1} voters are left. The cluster loses quorum: reads and writes fail.', alive, voters);
+		return t(
+			'{0} of {1} {1|voter|voters} {0|is|are} left. The cluster loses quorum: reads and writes fail.',
+			alive,
+			voters,
+		);
 	}
 	return left === 0
-		? t('{0} of {1} voters are left. The cluster works, but tolerates no further failure.', alive, voters)
-		: t('{0} of {1} voters are left. Further failures that the cluster tolerates: {2}.', alive, voters, left);
+		? t('{0} of {1} voters are left. The cluster stays up, but one more failure loses quorum.', alive, voters)
+		: t('{0} of {1} voters are left. The cluster tolerates {2} more {2|failure|failures}.', alive, voters, left);
 }

@@ -11,7 +11,7 @@ import { answersOf } from '../../model/reply.ts';
 import { gradeFinding } from '../grade.ts';
 import type { Lapse } from '../live-member.ts';
 import { isAboutMember, memberLabel, shortMemberLabel } from '../member-label.ts';
-import { quotaPercent } from '../report-words.ts';
+import { quotaPercent, sizeOf } from '../report-words.ts';
 import { bar } from './bar.ts';
 import { chartTable } from './chart-table.ts';
 import { html, type Html } from './html.ts';
@@ -93,7 +93,6 @@ function behind(ofLeader: number | undefined, own: number | undefined): string {
 function databaseRow(member: ShownMember, members: readonly MemberSummary[], entriesBehind: string): Html {
 	const { dbSizeBytes = 0, dbSizeInUseBytes = dbSizeBytes, quotaBytes } = member;
 	const free = dbSizeBytes - dbSizeInUseBytes;
-	const percent = quotaPercent(member);
 	const name = html`<th scope="row" title="${memberLabel(member)}">
 		${shortened(shortMemberLabel(member, members))}
 	</th>`;
@@ -119,9 +118,7 @@ function databaseRow(member: ShownMember, members: readonly MemberSummary[], ent
 						)
 			}
 		</td>
-		<td>
-			${percent === undefined ? formatBytes(dbSizeBytes) : t('{0} % of {1}', percent, formatBytes(quotaBytes ?? 0))}
-		</td>
+		<td>${sizeOf(member)}</td>
 		<td>${formatBytes(free)}</td>
 		<td>${entriesBehind}</td>
 	</tr> `;

@@ -24,15 +24,21 @@ summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; pa
 .state { width: 30px; height: 30px; border: 2px solid; border-radius: 50%; text-align: center; line-height: 26px; font-weight: 700; }
 .old { --good: var(--dim); }
 .healthy .state { color: var(--good); } .error .state { color: var(--error); } .warning .state { color: var(--warning); } .unknown .state { color: var(--dim); }
-main { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); gap: 24px 28px; } aside { order: -1; container-type: inline-size; }
+.detail { font-size: 1.05em; }
+main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 24px 28px; } aside { container-type: inline-size; }
+main.calm { grid-template-columns: repeat(2, minmax(0, 1fr)); } .calm aside { order: -1; } main.beside { grid-template-columns: minmax(0, 2fr) minmax(370px, 1fr); } .wide > aside { max-width: 720px; }
+#etcd-state:not(:first-child) { margin-top: 18px; } #etcd-state > summary { font-size: .95em; font-weight: 600; margin-bottom: 8px; }
 main.text { display: block; max-width: 900px; }
-@media (max-width: 860px) { main { display: flex; flex-direction: column; } main:not(.calm) aside { order: 1; } } @media (max-width: 500px) { body { padding: 10px; } .top .actions { grid-column: 1 / -1; } } @media (max-width: 360px) { code { white-space: normal; overflow-wrap: anywhere; } }
+@media (max-width: 860px) { main { display: flex; flex-direction: column; } } @media (max-width: 500px) { body { padding: 10px; } .top .actions { grid-column: 1 / -1; } } @media (max-width: 360px) { code { white-space: normal; overflow-wrap: anywhere; } }
 
 .actions { display: flex; flex-wrap: wrap; gap: 4px 14px; align-items: baseline; margin: 8px 0 2px; } .actions a:not(:hover) { text-decoration: none; }
 .actions .main { padding: 3px 11px; border: 1px solid var(--vscode-button-border, transparent); color: var(--vscode-button-foreground, #fff); background: var(--vscode-button-background, #0969da); }
+#page:has(.plan:not(.completed)) :is(.top, main) .actions .main { border-color: var(--line); color: var(--link); background: none; }
+.item-link { white-space: nowrap; }
 .check { color: var(--dim); overflow-wrap: anywhere; }
 .card { background: var(--panel); border: 1px solid var(--line); border-inline-start: 4px solid var(--dim); padding: 8px 12px; margin: 0 0 10px; }
 .card.error { border-inline-start-color: var(--error); } .card.warning { border-inline-start-color: var(--warning); } .card.info { border-inline-start-color: var(--info); }
+.card header > :is(.since, .urgency):has(+ :is(.since, .certainty))::after { content: '\\a0·' / ''; } article.error header > .urgency:has(+ *)::after { display: none; } .certainty { color: var(--dim); font-size: .92em; white-space: nowrap; }
 .urgency { color: var(--dim); font-size: .92em; margin-inline-start: 6px; } article.error .urgency { color: var(--fg); font-weight: 600; border: 1px solid var(--error); border-radius: 9px; padding: 0 7px; white-space: nowrap; } .place { font-size: .92em; }
 pre { margin: 6px 0; padding: 4px 8px; background: var(--code); overflow-wrap: anywhere; white-space: normal; } pre.command { flex: 1; min-width: 0; white-space: pre-wrap; user-select: all; } .copyable { display: flex; align-items: baseline; }
 .copy, .terminal { margin-inline-start: 6px; padding: 0 6px; border: 1px solid var(--line); background: none; color: var(--link); font: inherit; font-size: .85em; cursor: pointer; white-space: nowrap; } .terminal { text-decoration: none; } .copy::before { content: attr(aria-label); } .copy[data-copied]::after { content: ' ✓'; }

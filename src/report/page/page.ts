@@ -1,28 +1,35 @@
 import { languageTag, t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
+import type { Course } from '../../model/course.ts';
 import { healthOf, type Health, type HealthLevel } from '../health.ts';
 import type { ReportedRun } from '../run.ts';
 import { chartsStyle } from './charts-section.ts';
 import { controlPlaneSection, controlPlaneStyle } from './control-plane-section.ts';
-import { courseStyle } from './course-section.ts';
+import { courseStyle, recoveredLine, timelineSection } from './course-section.ts';
 import { actions, findingsSection } from './findings-section.ts';
 import { keptRunOf } from '../kept-run.ts';
 import { gapsLine, listHeadNotes } from './gaps-line.ts';
 import { historySection } from './history-section.ts';
 import { html, type Html } from './html.ts';
 import { latencySection } from './latency-section.ts';
+import { chooseLayout } from './layout.ts';
 import type { PageLinks } from './links.ts';
 import { membersSection } from './members-section.ts';
 import { pageStyle } from './page-style.ts';
 import { savedSections } from './saved-sections.ts';
 import type { Report } from '../../engine/report.ts';
 
+/** In the editor, a run also has what earlier polls have shown. */
+export interface WatchedRun extends ReportedRun {
+	readonly course?: Course | undefined;
+}
+
 /** The report as one HTML file without scripts or external resources. */
-export function toHtml(run: ReportedRun, quorum: string): string {
+export function toHtml(run: WatchedRun, quorum: string): string {
 	return pageOf(run, {}, t('Created at {0} by Quorum {1}.', new Date(run.report.takenAt).toISOString(), quorum));
 }
 
-export function pageOf(run: ReportedRun, links: PageLinks, footer?: string): string {
+export function pageOf(run: WatchedRun, links: PageLinks, footer?: string): string {
 	const body = html`${bodyOf(run, links)} ${footer === undefined ? undefined : html`<footer>${footer}</footer>`}`;
 	return documentOf(nameOf(run), body);
 }
@@ -50,27 +57,32 @@ export function documentOf(
 
 /** The findings and the checks that could not run have their own cards. */
 export function countChecks({ verdicts }: Report): string {
-	return t('checks passed: {0}', verdicts.filter(({ verdict }) => verdict.kind === 'passed').length);
+	return t('{0} {0|check|checks} passed', verdicts.filter(({ verdict }) => verdict.kind === 'passed').length);
 }
 
 function nameOf({ report }: ReportedRun): string {
 	return t('etcd cluster {0}', report.cluster.name || report.cluster.id || '?');
 }
 
-function bodyOf(run: ReportedRun, links: PageLinks): Html {
-	const { report, facts, controlPlane, earlier } = run;
-	const { alertLevel, sentence } = healthOf(report);
-	const health = { level: alertLevel, sentence };
-	const state = html`${membersSection(report, facts)}${controlPlane && controlPlaneSection(controlPlane, report)}
-	${latencySection(facts)}${historySection(keptRunOf(report, facts), earlier, links)}`;
-	return html`${headerOf(health, [nameOf(run), countChecks(report)], listHeadNotes(report), links)}
-	${mainOf(report, findingsSection(report, explain(report), links), state)}`;
+function bodyOf(run: WatchedRun, links: PageLinks): Html {
+	const { report, facts, controlPlane, earlier, course } = run;
+	const health = healthOf(report);
+	const about = [nameOf(run), countChecks(report)];
+	const story = html`${findingsSection(report, explain(report), links, course)}${timelineSection(course)}`;
+	const state = {
+		members: membersSection(report, facts),
+		controlPlane: controlPlane && controlPlaneSection(controlPlane, report),
+		figures: html`${latencySection(facts)}${historySection(keptRunOf(report, facts), earlier, links)}`,
+		rest: undefined,
+	};
+	return html`${headerOf({ ...health, level: health.alertLevel }, about, listHeadNotes(report), links, recoveredLine(course))}
+	${mainOf(report, story, state)}`;
 }
 
 const signs: Readonly<Record<HealthLevel, string>> = { healthy: '✓', warning: '!', error: '✕', unknown: '?' };
 
 export function headerOf(
-	{ level, sentence }: Pick<Health, 'level' | 'sentence'>,
+	{ level, sentence, detail }: Pick<Health, 'level' | 'sentence' | 'detail'>,
 	about: readonly string[],
 	notes: readonly string[],
 	links: PageLinks,
@@ -81,7 +93,7 @@ export function headerOf(
 		<div>
 			<div aria-live="polite">
 				<h1>${sentence}</h1>
-				${news}
+				${detail && html`<p class="detail">${detail}</p>`} ${news}
 			</div>
 			<p class="dim">${about.filter(part => part !== '').join(' · ')}</p>
 			${notes.map(note => html`<p class="note">${note}</p>`)}
@@ -90,13 +102,35 @@ export function headerOf(
 	</header>`;
 }
 
-/** The findings beside the state. In a narrow page, they come first if something must be fixed. */
-export function mainOf(report: Report | undefined, findings: Html, state: Html): Html {
-	const { causes = [], risks = [] } = report ? explain(report) : {};
-	const layout = report?.saved && state.html.trim() === '' ? 'text' : causes.length + risks.length === 0 ? 'calm' : '';
-	return html`<main class="${layout}">
-		<div>${findings}${report && savedSections(report)}</div>
+/** What the page shows of a cluster besides its findings. */
+export interface StateParts {
+	readonly members: Html | undefined;
+	readonly controlPlane: Html | undefined;
+	/** The charts or figures of etcd. */
+	readonly figures: Html | undefined;
+	readonly rest: Html | undefined;
+}
+
+/** The findings and the state, arranged by what is wrong. */
+export function mainOf(report: Report, findings: Html, parts: StateParts): Html {
+	const layout = chooseLayout(report);
+	const { members, controlPlane, figures, rest } = parts;
+	const state =
+		layout === 'wide'
+			? html`${controlPlane}${foldEtcd(html`${members}${figures}`)}${rest}`
+			: html`${members}${controlPlane}${figures}${rest}`;
+	return html`<main class="${report.saved && state.html.trim() === '' ? 'text' : layout}">
+		<div>${findings}${savedSections(report)}</div>
 		<aside>${state}</aside>
-		${report && gapsLine(report)}
+		${gapsLine(report)}
 	</main>`;
+}
+
+function foldEtcd(content: Html): Html | undefined {
+	return content.html.trim() === ''
+		? undefined
+		: html`<details id="etcd-state">
+				<summary>${t('etcd members and charts')}</summary>
+				${content}
+			</details>`;
 }

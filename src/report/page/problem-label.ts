@@ -18,7 +18,7 @@ export function labelProblem({ title, anchor, findings }: Named): string {
 		const alike = new Set(
 			ofMembers.filter(({ check }) => check === first?.check).map(({ subject }) => subjectName(subject)),
 		);
-		return t('{0}: {1}', addCount(anchor.member, alike.size), title);
+		return addName(title, anchor.member, alike.size);
 	}
 	const lowest = Math.min(...new Set(findings.map(({ subject }) => rankSubject(subject))));
 	const own = findings.filter(({ subject }) => subject.kind !== 'cluster' && rankSubject(subject) === lowest);
@@ -30,15 +30,17 @@ export function labelProblem({ title, anchor, findings }: Named): string {
 		return title;
 	}
 	if (names.length > 1 && names.includes(name)) {
-		return t('{0}: {1}', addCount(name, names.length), title);
+		return addName(title, name, names.length);
 	}
 	// The kubelet also gives this reason to a container that ends without an error.
 	const isRestarting = name === names[0] && own.some(({ data }) => data?.['reason'] === 'CrashLoopBackOff');
-	return isRestarting ? t('{0} keeps restarting', name) : t('{0}: {1}', name, title);
+	return isRestarting ? t('{0} keeps restarting', name) : addName(title, name, 1);
 }
 
-function addCount(name: string, all: number): string {
-	return all > 1 ? `${name} +${all - 1}` : name;
+/** The title of a cause can already name the object. */
+function addName(title: string, name: string, count: number): string {
+	const isNamed = title.split(/[\s,:()，：、（）]+/).some(word => word === name || word === `kube-system/${name}`);
+	return isNamed ? title : t('{0}: {1}', count > 1 ? `${name} +${count - 1}` : name, title);
 }
 
 const workloadKinds = ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob'];

@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
 import { decideVerdict } from '../../engine/verdict.ts';
-import { headlineOf } from '../headline.ts';
+import { splitHeadline } from '../headline.ts';
 import type { Health } from '../health.ts';
 import { nothingFound } from '../nothing-found.ts';
 import { findingsSection } from './findings-section.ts';
@@ -14,11 +14,11 @@ import { documentOf, headerOf } from './page.ts';
 import { savedSections } from './saved-sections.ts';
 
 /** The result of a copied text in one sentence: its cause, or else its most urgent finding. */
-export function verdictOfText(report: Report): Pick<Health, 'level' | 'sentence'> {
+export function verdictOfText(report: Report): Pick<Health, 'level' | 'sentence' | 'detail'> {
 	const { explained, firstLine, level } = decideVerdict(report, { source: 'files' });
 	const finding = report.isUnexplained ? undefined : findingsOf(report)[0];
-	const sentence = firstLine.cause || report.saved ? headlineOf(explained) : finding?.title;
-	return { level, sentence: sentence ?? nothingFound(report) };
+	const headline = firstLine.cause || report.saved ? splitHeadline(explained) : finding && { sentence: finding.title };
+	return { level, ...(headline ?? { sentence: nothingFound(report) }) };
 }
 
 /** The same without a label, for a place that has its own. */

@@ -1,9 +1,9 @@
 import { languageTag, t } from '../../base/localize.ts';
-import { shortAge } from '../../base/short-age.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { explain } from '../../engine/explain.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import type { Severity } from '../../model/finding.ts';
-import { headlineOf } from '../headline.ts';
+import { splitHeadline } from '../headline.ts';
 import { severityWord } from '../report-words.ts';
 import { html, prose, type Html } from './html.ts';
 
@@ -33,6 +33,7 @@ const maxRows = 3000;
 export function timelinePage(report: Report, entries: readonly TimelineEntry[], link?: string): string {
 	const newest = entries.toSorted((a, b) => (b.until ?? b.at) - (a.until ?? a.at));
 	const name = report.cluster.name || report.cluster.id || '?';
+	const headline = splitHeadline(explain(report));
 	const kinds = timelineKinds.filter(kind => entries.some(entry => entry.kind === kind));
 	const page = html`<head>
 			<meta charset="utf-8" />
@@ -44,7 +45,8 @@ export function timelinePage(report: Report, entries: readonly TimelineEntry[], 
 		<body>
 			<main>
 				<p class="dim">${t('{0}, recorded on {1}', name, timeOf(report.takenAt))}</p>
-				<h1>${headlineOf(explain(report)) ?? t('The state of the cluster is not known.')}</h1>
+				<h1>${headline?.sentence ?? t('The state of the cluster is not known.')}</h1>
+				${headline?.detail && html`<p>${headline.detail}</p>`}
 				<p>${link === undefined ? undefined : html`<a href="${link}">${t('Show Report')}</a>`}</p>
 				<fieldset>
 					<legend>${t('Show')}</legend>
@@ -81,7 +83,7 @@ export function timelinePage(report: Report, entries: readonly TimelineEntry[], 
 function row({ at, until = at, count, kind, severity, source, text, note }: TimelineEntry, now: number): Html {
 	const times = count > 1 ? t('{0} times since {1}', count, timeOf(at)) : undefined;
 	return html`<tr class="${kind} ${severity}">
-		<td><time>${timeOf(until)}</time> <span class="dim">${t('{0} ago', shortAge(now - until))}</span></td>
+		<td><time>${timeOf(until)}</time> <span class="dim">${t('{0} ago', formatRoughly(now - until))}</span></td>
 		<td>${kindWord(kind)} <span class="severity">${severityWord(severity)}</span></td>
 		<td>${source}</td>
 		<td>

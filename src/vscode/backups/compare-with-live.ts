@@ -57,7 +57,9 @@ export async function compareWithContext(
 	const gaps = differences?.gaps ?? [];
 	if (gaps.length > 0) {
 		app.log.warn(gaps.join('\n'));
-		void window.showWarningMessage(t('{0} resources could not be compared: {1}', gaps.length, gaps[0] ?? ''));
+		void window.showWarningMessage(
+			t('{0} {0|resource|resources} could not be compared: {1}', gaps.length, gaps[0] ?? ''),
+		);
 	}
 	return differences;
 }
@@ -68,7 +70,10 @@ async function choose(app: App, backup: BackupCluster, live: string, { found }: 
 		return;
 	}
 	const items = found.map(({ object, what }) => ({ label: objectLabel(object), description: inWords(what), object }));
-	const placeHolder = t('{0} objects differ since the backup. Select one to compare it.', found.length);
+	const placeHolder = t(
+		'{0} {0|object has|objects have} changed since the backup. Select one to compare it.',
+		found.length,
+	);
 	const chosen = await window.showQuickPick(items, { placeHolder, matchOnDescription: true, ignoreFocusOut: true });
 	if (chosen) {
 		await showDifference(app, backup, live, chosen.object);

@@ -4,6 +4,7 @@ import { addLapses } from '../../app/live/last-seen.ts';
 import type { Sighting } from '../../app/live/sighting.ts';
 import { appendTrends } from '../../app/live/trends.ts';
 import { formatBytes } from '../../base/bytes.ts';
+import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
@@ -17,6 +18,7 @@ import type { SessionRun } from '../session.ts';
 import type { ClusterHealth, ClusterState } from './cluster.ts';
 import type { KnownMembers } from './cluster-store.ts';
 import { unseenState, type Knowledge } from './knowledge.ts';
+import { nameFault, needsSignIn } from './name-fault.ts';
 import type { Poll } from './take-poll.ts';
 
 export function clusterStateOf(knowledge: Knowledge): ClusterState {
@@ -53,6 +55,7 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 		// An outage can end while another cause still says "act now".
 		course: course?.recovery && health.alertLevel === 'error' ? { ...course, recovery: undefined } : course,
 		trends: shown.source.isCharted ? chartWindow(collected, report.takenAt) : trends,
+		lastNodes: knowledge.lastNodes ?? readNodes(diagnosis?.collected, diagnosis?.report.takenAt),
 		isDiagnosing,
 		isConnected,
 		isConnecting,
@@ -63,8 +66,21 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 const chartWindow = memoize((fresh: Collected, at: number): Trends => appendTrends(undefined, { fresh, at }));
 
 /** Adds a poll or a diagnosis to what is remembered of earlier ones. */
-export function remember({ course, trends }: Knowledge, seen: Sighting): Pick<Knowledge, 'course' | 'trends'> {
-	return { course: followCourse(course, seen), trends: appendTrends(trends, seen) };
+export function remember(
+	{ course, trends, lastNodes, poll }: Knowledge,
+	seen: Sighting,
+): Pick<Knowledge, 'course' | 'trends' | 'lastNodes'> {
+	return {
+		course: followCourse(course, seen),
+		trends: appendTrends(trends, seen),
+		// After a reload, only the stored poll has them.
+		lastNodes: readNodes(seen.run.collected, seen.at) ?? lastNodes ?? readNodes(poll?.run.collected, poll?.held.at),
+	};
+}
+
+function readNodes(collected: Collected | undefined, at = 0): ClusterState['lastNodes'] {
+	const nodes = collected?.facts.nodes;
+	return nodes?.objects.length ? { value: nodes, at } : undefined;
 }
 
 export function rememberDiagnosis(knowledge: Knowledge, run: SessionRun): Partial<Knowledge> {
@@ -110,7 +126,12 @@ const digestReport = memoize((_: Report['verdicts'], report: Report): string => 
 		.update(JSON.stringify([findings, causes, kinds]))
 		.digest('hex');
 });
-const judgeHealth = memoize((_: Report['verdicts'], report: Report) => healthOf(report));
+const judgeHealth = memoize((_: Report['verdicts'], report: Report) => {
+	const health = healthOf(report);
+	const hidesNoOutage = health.level !== 'error' || report.members.every(({ reachable }) => !reachable);
+	const short = hidesNoOutage && needsSignIn(report) ? t('sign-in required') : health.short;
+	return { ...health, short, fault: nameFault(report) };
+});
 
 function clusterHealthOf(report: Report, poll: Poll | undefined, { isLive, known }: Knowledge): ClusterHealth {
 	const health = judgeHealth(report.verdicts, report);

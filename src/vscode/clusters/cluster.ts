@@ -1,8 +1,9 @@
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { BundleCluster } from '../../app/browse/bundle-cluster.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
-import type { Course } from '../../model/course.ts';
+import type { Course, Seen } from '../../model/course.ts';
 import type { Facts } from '../../model/facts.ts';
+import type { Listing } from '../../model/kubernetes.ts';
 import type { Trends } from '../../model/trends.ts';
 import type { Health } from '../../report/health.ts';
 import type { LiveMember } from '../../report/live-member.ts';
@@ -29,6 +30,8 @@ export interface ClusterHealth extends Health {
 	readonly at: number | undefined;
 	/** Whether it was seen within the last seconds. */
 	readonly isLive: boolean;
+	/** What has failed, for the status bar. */
+	readonly fault?: string | undefined;
 }
 
 /** All that the views show of a cluster. The same object is returned until something changes. */
@@ -50,6 +53,8 @@ export interface ClusterState {
 	/** Undefined until the cluster was seen in this window. */
 	readonly course?: Course | undefined;
 	readonly trends?: Trends | undefined;
+	/** The last list of nodes, which outlasts an outage of the API server. */
+	readonly lastNodes?: Seen<Listing> | undefined;
 	readonly isDiagnosing: boolean;
 	/** Whether the user has asked to connect in this window. */
 	readonly isConnected: boolean;

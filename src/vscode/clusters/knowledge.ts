@@ -10,7 +10,7 @@ import type { Poll } from './take-poll.ts';
 /** All that is known of a cluster. */
 export interface Knowledge extends Pick<
 	ClusterState,
-	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem' | 'course' | 'trends'
+	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem' | 'course' | 'trends' | 'lastNodes'
 > {
 	readonly poll: Poll | undefined;
 	/** The proved part of a diagnosis in progress. */
@@ -27,6 +27,7 @@ export const nothingKnown: Knowledge = {
 	known: undefined,
 	course: undefined,
 	trends: undefined,
+	lastNodes: undefined,
 	isLive: false,
 	isDiagnosing: false,
 	isConnected: false,

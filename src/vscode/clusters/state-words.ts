@@ -8,7 +8,7 @@ import type { ClusterState } from './cluster.ts';
 export function stateInWords({ health, run, formerId }: ClusterState, asOf: (ms: number) => string): string {
 	const findings = run && health.level !== 'error' ? listGrades(run.report) : [];
 	const parts = [
-		formerId === undefined ? '' : t('another cluster than before'),
+		formerId === undefined ? '' : t('different cluster at this address'),
 		health.short,
 		countsInWords(findings.filter(({ severity }) => severity !== 'info')),
 		run?.report.crashed ? t('incomplete because of a bug') : '',

@@ -62,6 +62,18 @@ export async function editFields(app: App, first: SavedConnection): Promise<Save
 	}
 }
 
+/** Asks for the user and the password, and connects with them. */
+export async function editLogin(app: App, saved: SavedConnection): Promise<SavedConnection> {
+	const draft = draftOf(resolvePaths(saved), await app.connections.secretsOf(saved));
+	const answer = await askField(t('Sign In to {0}', saved.connection.name), 'user', draft, new Map());
+	if (isLeft(answer)) {
+		return saved;
+	}
+	const changed = await save(app, saved, answer);
+	app.clusters.refresh(changed.key);
+	return changed;
+}
+
 async function askField(
 	title: string,
 	row: Exclude<Row, 'name' | 'test' | 'done'>,

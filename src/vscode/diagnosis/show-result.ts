@@ -28,7 +28,7 @@ export async function showResult(app: App, run: SessionRun): Promise<void> {
 	}
 }
 
-/** Shows the proved causes of a diagnosis that goes on. */
+/** Shows the proved causes, or the preliminary report, of a diagnosis that goes on. */
 export async function showEarly(app: App, run: SessionRun): Promise<void> {
 	app.session.setEarly(run);
 	if (opensPage() && app.session.early(run.source.key) && !seen.has(run.source.key)) {

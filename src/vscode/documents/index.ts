@@ -1,5 +1,4 @@
 import type { App } from '../app.ts';
-import type { SessionRun } from '../session.ts';
 
 /** Registers the providers of generated documents. Report formats are loaded on first use. */
 export function registerDocuments(app: App): void {
@@ -18,7 +17,7 @@ export function registerDocuments(app: App): void {
 	);
 	documents.register('report', async key => {
 		const run = session.latest(key);
-		return run && renderRun(run, 'markdown', version);
+		return run && (await import('../../app/render.ts')).render(run, 'markdown', version);
 	});
 	documents.register('comparison', async key =>
 		(await import('../reports/compare-reports.ts')).renderComparison(app, key),
@@ -29,13 +28,4 @@ export function registerDocuments(app: App): void {
 		const run = app.clusters.stateOf(key).shown;
 		return run && (await import('./status-document.ts')).statusDocumentOf(run).text;
 	});
-}
-
-export async function renderRun(
-	run: SessionRun,
-	format: import('../../report/index.ts').Format,
-	version: string,
-): Promise<string> {
-	const { render } = await import('../../app/render.ts');
-	return render(run, format, version);
 }

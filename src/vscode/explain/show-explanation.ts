@@ -29,13 +29,15 @@ export async function showExplanation({ name, text, start }: CopiedText): Promis
 	const title = t('Explanation of {0}', name);
 	if (!panel) {
 		const viewColumn = window.activeTextEditor ? ViewColumn.Beside : ViewColumn.Active;
-		const options = { enableCommandUris: [pageCommands.check, pageCommands.show], localResourceRoots: [] };
+		const enableCommandUris = [pageCommands.check, pageCommands.show, pageCommands.diagnose];
+		const options = { enableCommandUris, localResourceRoots: [] };
 		panel = window.createWebviewPanel('quorum.explanation', title, { viewColumn, preserveFocus: true }, options);
 		panel.onDidDispose(() => (panel = undefined));
 	} else {
 		panel.title = title;
 		panel.reveal(undefined, true);
 	}
-	panel.webview.html = textPageOf(report, name, { check: id => commandLink(pageCommands.check, id), fileAt });
+	const actions = [{ label: t('Check in a Cluster…'), href: commandLink(pageCommands.diagnose) }];
+	panel.webview.html = textPageOf(report, name, { check: id => commandLink(pageCommands.check, id), fileAt, actions });
 	return report;
 }

@@ -12,7 +12,7 @@ import type { SavedConnection } from '../connection/saved-connection.ts';
 import { perform } from '../operations/operate-cluster.ts';
 import type { KeyTarget } from './keys-of.ts';
 
-/** Runs a change as a plan. With `seenRevision`, only if the key still has it; 0 stands for a missing key. */
+/** Runs a change as a plan. With `seenRevision`, it first stops if the key has another one; 0 stands for a missing key. */
 export async function changeKey(
 	app: App,
 	{ saved, keys, name }: KeyTarget,
@@ -24,18 +24,30 @@ export async function changeKey(
 		throw new ExpectedError(t('Only keys that are text can be changed.'));
 	}
 	const { planEdit } = await import('../../operations/run/edit-keys.ts');
+	let seen = seenRevision;
 	return performOnKeys(app, saved, async (state, options) => {
 		const plan = await planEdit(state, keys, edit(key), options);
 		// The plan guards against changes from now on; this covers the time in which the user typed.
-		if (seenRevision !== undefined && ((await keys.value(bytesOf(name)))?.revision ?? 0) !== seenRevision) {
+		const revision = seen === undefined ? undefined : ((await keys.value(bytesOf(name)))?.revision ?? 0);
+		if (revision !== seen) {
+			const conflict = describeConflict(key, seen === 0, revision === 0);
+			// The user now knows of the other change, and the next plan shows its value.
+			seen = revision;
 			throw new ExpectedError(
-				seenRevision === 0
-					? t('{0} already exists. Nothing was written.', key)
-					: t('{0} was changed after you opened it. Nothing was written.', key),
+				`${conflict} ${t('Select Try Again to review a new plan with the current value and yours.')}`,
 			);
 		}
 		return plan;
 	});
+}
+
+export function describeConflict(key: string, isNew: boolean, isDeleted: boolean): string {
+	if (isNew) {
+		return t('{0} already exists. Nothing was written.', key);
+	}
+	return isDeleted
+		? t('{0} was deleted after you opened it. Nothing was written.', key)
+		: t('{0} was changed after you opened it. Nothing was written.', key);
 }
 
 /** Runs a plan that changes keys. For Kubernetes objects, first asks whether their API servers are stopped. */

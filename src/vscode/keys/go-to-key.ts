@@ -1,6 +1,7 @@
 import { window, type QuickPickItem, type Uri } from 'vscode';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { searchRoots, type KeyRoot } from '../../keys/key-roots.ts';
 import type { LiveKeys } from '../../keys/live-keys.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
 import { printable } from '../../storage/inspect/printable.ts';
@@ -20,11 +21,11 @@ interface Item extends QuickPickItem {
 /** Searches the keys by their beginning, and shows the chosen one. Reads no values. */
 export async function goToKey(app: App, node?: unknown): Promise<Uri | undefined> {
 	const place = await openKeysAt(app, node);
-	const name = place && (await pickKey(place.keys, place.prefix));
+	const name = place && (await pickKey(place.keys, app.openKeys.rootsOf(place.keys), place.prefix));
 	return place && name !== undefined ? showKeyOf(app, { ...place, name, isPrefix: false }) : undefined;
 }
 
-function pickKey(keys: LiveKeys, prefix: string): Promise<string | undefined> {
+function pickKey(keys: LiveKeys, roots: readonly KeyRoot[], prefix: string): Promise<string | undefined> {
 	const box = Object.assign(window.createQuickPick<Item>(), {
 		title: t('Go to Key'),
 		placeholder: t('The beginning of a key'),
@@ -35,7 +36,7 @@ function pickKey(keys: LiveKeys, prefix: string): Promise<string | undefined> {
 	let isOpen = true;
 	const search = async (typed: string): Promise<void> => {
 		box.busy = true;
-		const { items, title } = await findItems(keys, typed);
+		const { items, title } = await findItems(keys, roots, typed);
 		if (isOpen && box.value === typed) {
 			Object.assign(box, { items, title, busy: false });
 		}
@@ -64,9 +65,13 @@ function pickKey(keys: LiveKeys, prefix: string): Promise<string | undefined> {
 	});
 }
 
-async function findItems(keys: LiveKeys, typed: string): Promise<{ items: Item[]; title: string }> {
+async function findItems(
+	keys: LiveKeys,
+	roots: readonly KeyRoot[],
+	typed: string,
+): Promise<{ items: Item[]; title: string }> {
 	try {
-		const { names, count } = await keys.search(encodeName(typed), maxShown);
+		const { names, count } = await searchRoots(keys, roots, encodeName(typed), maxShown);
 		// VS Code reads `$(name)` as an icon.
 		const items = names.map(name => ({
 			name,

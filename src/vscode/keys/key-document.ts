@@ -13,6 +13,10 @@ import type { KeyTarget } from './keys-of.ts';
 /** The newest changes of a watched key. */
 const maxChanges = 1000;
 const watched = new Map<string, string[]>();
+/** The watches of open values, by their URI. */
+const followed = new Map<string, AbortController>();
+/** A key can change many times a second. */
+const refreshMs = 500;
 
 /** Reads the value each time; never connects. */
 export async function renderKey(app: App, query: string): Promise<string | undefined> {
@@ -32,8 +36,39 @@ export function renderWatch(query: string): string | undefined {
 	return watched.get(query)?.join('\n');
 }
 
-export async function showKeyOf(app: App, { saved, name }: KeyTarget): Promise<Uri> {
-	return open(app, documentUri('key', `${titleOf(name)}.yaml`, JSON.stringify({ cluster: saved.key, name })));
+/** Shows the value, and follows its changes until the tab is closed. */
+export async function showKeyOf(app: App, { saved, keys, name }: KeyTarget): Promise<Uri> {
+	const uri = documentUri('key', `${titleOf(name)}.yaml`, JSON.stringify({ cluster: saved.key, name }));
+	await open(app, uri);
+	followed.get(String(uri))?.abort();
+	const stop = abortOnClose(uri);
+	followed.set(String(uri), stop);
+	stop.signal.addEventListener('abort', () => followed.delete(String(uri)));
+	let timer: NodeJS.Timeout | undefined;
+	const refresh = (): void => {
+		timer ??= setTimeout(() => {
+			timer = undefined;
+			app.documents.refresh(uri);
+		}, refreshMs);
+	};
+	await keys.watch(name, false, { onChange: refresh, onState: refresh, onEnd: refresh }, stop.signal).then(
+		// It can have changed before the watch began.
+		refresh,
+		(error: unknown) => app.log.failure(error),
+	);
+	return uri;
+}
+
+/** Aborted when the tab of a document is closed. */
+function abortOnClose(uri: Uri): AbortController {
+	const stop = new AbortController();
+	const closing = window.tabGroups.onDidChangeTabs(({ closed }) => {
+		if (closed.some(({ input }) => input instanceof TabInputText && String(input.uri) === String(uri))) {
+			stop.abort();
+		}
+	});
+	stop.signal.addEventListener('abort', () => closing.dispose());
+	return stop;
 }
 
 /** Shows the changes, the newest first, until the tab is closed. */
@@ -51,14 +86,8 @@ export async function watchKeyOf(app: App, { saved, keys, name, isPrefix }: KeyT
 		watched.set(id, [head, ...lines]);
 		app.documents.refresh(uri);
 	};
-	const stop = new AbortController();
-	const closing = window.tabGroups.onDidChangeTabs(({ closed }) => {
-		if (closed.some(({ input }) => input instanceof TabInputText && String(input.uri) === String(uri))) {
-			closing.dispose();
-			stop.abort();
-			watched.delete(id);
-		}
-	});
+	const stop = abortOnClose(uri);
+	stop.signal.addEventListener('abort', () => watched.delete(id));
 	// etcd stores no times.
 	const now = () => clockTime(Date.now());
 	const host: WatchHost = {
@@ -73,8 +102,7 @@ export async function watchKeyOf(app: App, { saved, keys, name, isPrefix }: KeyT
 	try {
 		await keys.watch(name, isPrefix, host, stop.signal);
 	} catch (error) {
-		closing.dispose();
-		watched.delete(id);
+		stop.abort();
 		throw error;
 	}
 	return open(app, uri);

@@ -1,7 +1,8 @@
 import { formatBytes } from '../../base/bytes.ts';
+import { allKeys, listRoots, type KeyRoot } from '../../keys/key-roots.ts';
 import { readSizes } from '../../keys/key-sizes.ts';
 import { leasesInWords } from '../../keys/live-keys-in-words.ts';
-import type { LiveKeys } from '../../keys/live-keys.ts';
+import type { LiveKeyPage, LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
@@ -28,7 +29,7 @@ class KeyNode extends OutlineNode {
 			isFolder
 				? {
 						...common,
-						description: row.keys === 1 ? t('1 key') : t('{0} keys', row.keys),
+						description: t('{0} {0|key|keys}', row.keys),
 						icon: 'folder',
 						contextValue: 'keyFolder',
 					}
@@ -39,7 +40,7 @@ class KeyNode extends OutlineNode {
 						contextValue: 'key',
 						command,
 					},
-			isFolder ? () => rowsBelow(cluster, keys, row.name, row.name) : undefined,
+			isFolder ? () => rowsBelow(cluster, keys, row.name, keys.page(row.name)) : undefined,
 		);
 		this.name = row.name;
 		this.isPrefix = isFolder;
@@ -47,21 +48,29 @@ class KeyNode extends OutlineNode {
 }
 
 /** The keys, leases and users of a running cluster. */
-export function keysNode(cluster: string, keys: LiveKeys): TreeNode {
+export function keysNode(cluster: string, keys: LiveKeys, roots: readonly KeyRoot[]): TreeNode {
 	const id = `${cluster}/keys`;
 	return new OutlineNode(
 		cluster,
 		{ id, label: t('Keys'), icon: 'symbol-key', contextValue: 'allKeys', isOpen: true },
 		async () => [
-			...(await rowsBelow(cluster, keys, '', '')),
+			...(await rowsBelow(cluster, keys, '', listRoots(keys, roots))),
 			linesNode(cluster, 'leases', t('Leases and locks'), 'watch', async () => leasesInWords(await keys.leases())),
-			linesNode(cluster, 'users', t('Users and roles'), 'account', async () => accountLines(keys)),
+			// Only root may list them, and root may read all keys.
+			...(roots === allKeys
+				? [linesNode(cluster, 'users', t('Users and roles'), 'account', () => accountLines(keys))]
+				: []),
 		],
 	);
 }
 
-async function rowsBelow(cluster: string, keys: LiveKeys, prefix: string, from: string): Promise<TreeNode[]> {
-	const { rows, revisions, next } = await keys.page(prefix, from);
+async function rowsBelow(
+	cluster: string,
+	keys: LiveKeys,
+	prefix: string,
+	page: Promise<LiveKeyPage>,
+): Promise<TreeNode[]> {
+	const { rows, revisions, next } = await page;
 	const sizes = await readSizes(keys, { revisions });
 	const nodes = rows.map(row => new KeyNode(cluster, keys, row, prefix, sizes.get(row.name)));
 	if (next === undefined) {
@@ -69,7 +78,10 @@ async function rowsBelow(cluster: string, keys: LiveKeys, prefix: string, from: 
 	}
 	const look = { label: t('More keys'), icon: 'ellipsis', contextValue: 'dataGroup' } as const;
 	const id = `${cluster}/keys/${next}/more`;
-	return [...nodes, new OutlineNode(cluster, { id, ...look }, () => rowsBelow(cluster, keys, prefix, next))];
+	return [
+		...nodes,
+		new OutlineNode(cluster, { id, ...look }, () => rowsBelow(cluster, keys, prefix, keys.page(prefix, next))),
+	];
 }
 
 type Line = readonly [label: string, description: string];

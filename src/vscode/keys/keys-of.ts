@@ -1,4 +1,5 @@
 import { window } from 'vscode';
+import { findRoots, mayRead, type KeyRoot } from '../../keys/key-roots.ts';
 import { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import { bytesOf, mapKeyOf } from '../../storage/format/live-keys.ts';
@@ -24,15 +25,44 @@ async function keysOf(app: App, saved: SavedConnection): Promise<LiveKeys | unde
 	if (opened || !secrets) {
 		return opened;
 	}
-	const keys = await LiveKeys.open(await app.clusters.connectionOf(saved), secrets, readRunSettings().timeoutMs);
+	const connection = await app.clusters.connectionOf(saved);
+	let keys: LiveKeys | undefined = undefined;
+	const findLastKnown = async () => {
+		const now = keys && (await findConnectionOf(app, keys));
+		return now && (await app.clusters.connectionOf(now)).lastKnown;
+	};
+	keys = await LiveKeys.open(connection, secrets, readRunSettings().timeoutMs, findLastKnown);
+	let roots: readonly KeyRoot[] = [];
 	try {
-		await keys.count('');
-	} catch (error) {
-		keys.close();
-		throw error;
+		roots = await findRoots(keys, connection.user);
+		roots = roots.length > 0 ? roots : await askForPrefix(keys);
+	} finally {
+		if (roots.length === 0) {
+			keys.close();
+		} else {
+			app.openKeys.add(saved, keys, roots);
+		}
 	}
-	app.openKeys.add(saved, keys);
-	return keys;
+	return app.openKeys.of(saved);
+}
+
+/** The connection can have been renamed since its keys were opened. */
+export async function findConnectionOf(app: App, keys: LiveKeys): Promise<SavedConnection | undefined> {
+	return (await app.connections.all()).find(each => app.openKeys.of(each) === keys);
+}
+
+/** Empty if the user cancels. */
+async function askForPrefix(keys: LiveKeys): Promise<KeyRoot[]> {
+	for (let prompt = t('This etcd user cannot read all keys. Enter a prefix that it can read, such as /app/.'); ;) {
+		const typed = await window.showInputBox({ prompt, ignoreFocusOut: true });
+		if (!typed) {
+			return [];
+		}
+		if (await mayRead(keys, encodeName(typed))) {
+			return [{ name: encodeName(typed), isPrefix: true }];
+		}
+		prompt = t('This etcd user cannot read all keys with that prefix. Enter a longer or another one.');
+	}
 }
 
 /** The keys of the connection of a tree node or of the user's choice, and the folder of the node as text. */

@@ -9,7 +9,7 @@ import { changeKey } from './change-key.ts';
 import { refuseSecretKey } from './edit-key.ts';
 import { encodeName, openKeysAt } from './keys-of.ts';
 
-/** Creates a key with the same plan as a change of a value. It never replaces one. */
+/** Creates a key with the same plan as a change of a value. It stops if the key exists by then. */
 export async function newKey(app: App, node?: unknown): Promise<PlanEnd | undefined> {
 	const place = await openKeysAt(app, node);
 	if (!place) {

@@ -1,3 +1,4 @@
+import type { KeyRoot } from '../../keys/key-roots.ts';
 import type { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
@@ -7,6 +8,7 @@ import { Emitter } from '../emitter.ts';
 /** The clusters whose keys the user has opened in this window. */
 export class OpenKeys {
 	readonly #open = new Map<string, { readonly keys: LiveKeys; readonly way: string }>();
+	readonly #roots = new WeakMap<LiveKeys, readonly KeyRoot[]>();
 	readonly #changed = new Emitter<void>();
 	readonly onDidChange = this.#changed.event;
 
@@ -16,8 +18,14 @@ export class OpenKeys {
 		return opened?.way === wayOf(connection) ? opened.keys : undefined;
 	}
 
-	add({ key, connection }: SavedConnection, keys: LiveKeys): void {
+	/** What the user may read of them. */
+	rootsOf(keys: LiveKeys): readonly KeyRoot[] {
+		return this.#roots.get(keys) ?? [];
+	}
+
+	add({ key, connection }: SavedConnection, keys: LiveKeys, roots: readonly KeyRoot[]): void {
 		this.close(key);
+		this.#roots.set(keys, roots);
 		this.#open.set(key, { keys, way: wayOf(connection) });
 		this.#changed.fire();
 	}

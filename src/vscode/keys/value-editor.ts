@@ -7,8 +7,8 @@ import { printable } from '../../storage/inspect/printable.ts';
 import type { App } from '../app.ts';
 import { onDidSaveExplicitly } from '../documents/explicit-save.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { changeKey, storedText } from './change-key.ts';
-import type { KeyTarget } from './keys-of.ts';
+import { changeKey, describeConflict, storedText } from './change-key.ts';
+import { findConnectionOf, type KeyTarget } from './keys-of.ts';
 import { ValueDrafts, valueScheme, type ValueDraft } from './value-drafts.ts';
 
 let registered: ValueDrafts | undefined;
@@ -31,7 +31,7 @@ export function placeholderHint(): string {
 /** Plans the change to the text of an editor. Nothing is written if the key has changed since it was opened. */
 export async function saveValue(app: App, uri: Uri): Promise<PlanEnd | undefined> {
 	const draft = registered?.find(uri);
-	const saved = draft && (await app.connections.all()).find(each => app.openKeys.of(each) === draft.keys);
+	const saved = draft && (await findConnectionOf(app, draft.keys));
 	if (!draft || !saved) {
 		throw new ExpectedError(t('The connection of this value has changed. Copy your text, and open the value again.'));
 	}
@@ -59,10 +59,7 @@ export async function saveValue(app: App, uri: Uri): Promise<PlanEnd | undefined
 async function offerComparison(app: App, draft: ValueDraft, now: ValueDraft['base']): Promise<void> {
 	const key = printable(bytesOf(draft.name));
 	const compare = t('Compare');
-	const message =
-		now.revision === 0
-			? t('{0} was deleted after you opened it. Nothing was written.', key)
-			: t('{0} was changed after you opened it. Nothing was written.', key);
+	const message = describeConflict(key, false, now.revision === 0);
 	const detail = t('Compare the stored value with yours, then save again.');
 	if ((await window.showWarningMessage(message, { modal: true, detail }, compare)) === compare) {
 		const kind = `stored-${draft.uri.query}`;

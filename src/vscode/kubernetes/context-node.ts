@@ -3,17 +3,21 @@ import { shortNameOf, type ContextEntry } from '../../kubernetes/client/kubeconf
 import type { ClusterState } from '../../app/browse/not-connected.ts';
 import { readSeen } from '../../app/browse/seen.ts';
 import { t } from '../../base/localize.ts';
+import { isManagedCluster } from '../../procedures/find-place.ts';
 import type { App } from '../app.ts';
 import { listMemberRows, makeEtcdSection } from '../members/member-look.ts';
 import { canCheckNodes } from '../nodes/unresponsive.ts';
 import { takesRollouts } from '../rollout/takes-rollouts.ts';
 import { areObjectsCurrent, healthInWords } from '../tree/cluster-words.ts';
+import type { ContextValue } from '../tree/context-values.ts';
 import { treeItem } from '../tree/item.ts';
 import { memberNodes } from '../tree/member-node.ts';
 import { noteNode } from '../tree/note-node.ts';
 import { listSnapshotRows } from '../tree/snapshots-node.ts';
 import { checksRows, connectRows, healthIcon, healthLines } from '../tree/state-rows.ts';
 import type { ClusterRow, TreeNode } from '../tree/tree-node.ts';
+import { findAccessAction } from './etcd-access-part.ts';
+import { EtcdMemory } from './etcd-memory.ts';
 import type { Sections } from './sections.ts';
 
 /** One context, with the sections of its state. Holds no client. */
@@ -35,7 +39,7 @@ export class ContextNode implements ClusterRow {
 	}
 
 	item(): TreeItem {
-		const { context, server, file, isCurrent, workload, files, notes = [] } = this.entry;
+		const { context, server, file, isCurrent, files, notes = [] } = this.entry;
 		const state = this.#app.clusters.stateOf(this.key);
 		const link = this.#link();
 		const label = shortNameOf(context.name);
@@ -51,14 +55,13 @@ export class ContextNode implements ClusterRow {
 		];
 		const lines = [context.name, ...('reason' in link ? [link.reason] : []), ...healthLines(state), server, file];
 		const isOpen = state.isConnected || link.kind === 'connected';
-		const origin = workload ? '.workload' : takesRollouts(state.facts) === false ? '.noRollout' : '';
 		return treeItem({
 			id: this.key,
 			label,
 			description: words.filter(word => word !== '').join(', '),
 			tooltip: [...new Set([...lines, ...notes])].join('\n'),
 			icon: failureIcon(link) ?? healthIcon(state, 'server-environment'),
-			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${origin}${canCheckNodes(this.#app, this.key) ? '' : '.noSsh'}${state.diagnosis ? '.diagnosed' : ''}`,
+			contextValue: this.#contextValue(isOpen),
 			children: 'closed',
 		});
 	}
@@ -82,6 +85,16 @@ export class ContextNode implements ClusterRow {
 
 	otherRows(): Promise<TreeNode[]> {
 		return listSnapshotRows(this.#app, this.key);
+	}
+
+	#contextValue(isOpen: boolean): ContextValue {
+		const { key, entry } = this;
+		const { globalState, clusters } = this.#app;
+		const { facts, diagnosis } = clusters.stateOf(key);
+		const origin = entry.workload ? '.workload' : takesRollouts(facts) === false ? '.noRollout' : '';
+		const place = isManagedCluster(facts) ? '.noSsh.managed' : canCheckNodes(this.#app, key) ? '' : '.noSsh';
+		const isAllowed = new EtcdMemory(globalState, entry).allowed && !findAccessAction(globalState, entry, facts);
+		return `kubeContext.${isOpen ? 'connected' : 'closed'}${origin}${place}${isAllowed ? '.allowed' : ''}${diagnosis ? '.diagnosed' : ''}`;
 	}
 
 	#linkRows(): TreeNode[] {

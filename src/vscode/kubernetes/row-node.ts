@@ -20,6 +20,8 @@ export interface RowPlace {
 	/** The run that has the findings of the rows. */
 	readonly run?: SessionRun | undefined;
 	readonly log: Log;
+	/** Adds to a row what only a running cluster can tell. */
+	readonly extend?: (row: Row) => Row;
 	/** The children of a row that has `load`. */
 	readonly load?: (id: string, row: Row) => Promise<readonly Row[]> | undefined;
 }
@@ -40,7 +42,7 @@ export class RowNode implements TreeNode, ObjectRow {
 
 	constructor(place: RowPlace, parentId: string, row: Row, section?: Section) {
 		this.place = place;
-		this.row = row;
+		this.row = place.extend?.(row) ?? row;
 		this.section = section;
 		this.#id = `${parentId}/${encodeURIComponent(row.id.toWellFormed())}`;
 	}
@@ -74,7 +76,7 @@ export class RowNode implements TreeNode, ObjectRow {
 	async children(): Promise<TreeNode[]> {
 		const { place, row } = this;
 		try {
-			const rows = (await place.load?.(this.#id, row)) ?? listChildren(row);
+			const rows = [...((await place.load?.(this.#id, row)) ?? []), ...listChildren(row)];
 			return [
 				...(this.section?.first ?? []),
 				...findingNodes(place.run, row.findings ?? [], this.#id),

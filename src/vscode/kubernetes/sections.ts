@@ -2,20 +2,23 @@ import { makeControlPlaneSection } from '../../app/browse/control-plane-rows.ts'
 import { makeEtcdSetSection } from '../../app/browse/etcd-rows.ts';
 import { groupShownEvents, makeEventSection, type ShownEvents } from '../../app/browse/event-rows.ts';
 import { LoadedRows } from '../../app/browse/loaded-rows.ts';
-import { makeNodeSection } from '../../app/browse/node-rows.ts';
+import { makeLastNodeSection, makeNodeSection } from '../../app/browse/node-rows.ts';
 import type { Row } from '../../app/browse/rows.ts';
 import { addLiveState, listWatchedPods } from '../../app/browse/scope-state.ts';
 import type { Seen } from '../../app/browse/seen.ts';
 import type { ShownCluster } from '../../app/browse/shown-cluster.ts';
+import { addUsage } from '../../app/browse/usage-rows.ts';
 import { makeWorkloadSection } from '../../app/browse/workload-rows.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { hasMetricsApi } from '../../kubernetes/client/kubelets/usage.ts';
 import type { App } from '../app.ts';
 import { isBackupKey } from '../backups/backups.ts';
 import { isBundleKey } from '../bundles/bundle-key.ts';
 import { offersNodes } from '../nodes/unresponsive.ts';
 import { LastResult } from '../tree/last-result.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
+import { dayAndTime } from '../ui/time.ts';
 import { clusterApiNode, hasClusterApi } from './cluster-api-node.ts';
 import { RowNode, type RowPlace, type Section } from './row-node.ts';
 
@@ -32,6 +35,8 @@ export interface SectionSource {
 	readonly row: object;
 }
 
+const discoveryMs = 10_000;
+
 /** The rows below a context, a backup or a bundle. It outlives a Refresh, so that no section is missing while it is read again. */
 export class Sections {
 	readonly #app: App;
@@ -40,6 +45,7 @@ export class Sections {
 	readonly #events: LastResult<ShownEvents & { readonly notes: readonly string[] }>;
 	readonly #workloads: LastResult<Row | undefined>;
 	readonly #hasClusterApi: LastResult<boolean>;
+	readonly #hasMetrics: LastResult<boolean>;
 
 	constructor(app: App, onChange: () => void) {
 		const onDone = (error: unknown) => (error === undefined ? onChange() : app.log.failure(error));
@@ -48,12 +54,13 @@ export class Sections {
 		this.#events = new LastResult(onDone);
 		this.#workloads = new LastResult(onDone);
 		this.#hasClusterApi = new LastResult(onDone);
+		this.#hasMetrics = new LastResult(onDone);
 	}
 
 	/** Only those that have something to show. */
 	list(source: SectionSource): TreeNode[] {
 		const { seen, cluster, etcd, members = [], ownNamespace = 'default' } = source;
-		const place = { ...source.place, load: this.#createLoader(source) };
+		const place = { ...source.place, load: this.#createLoader(source), extend: this.#createExtender(source) };
 		const opened = cluster?.opened();
 		const show = (row: Row | undefined, section: Section = {}) =>
 			row ? [new RowNode(place, `${place.cluster}/section`, row, section)] : [];
@@ -73,13 +80,28 @@ export class Sections {
 		return [
 			...showOfNodes(etcd, members),
 			...showOfNodes(makeControlPlaneSection(seen)),
-			...showOfNodes(makeNodeSection(seen)),
+			...showOfNodes(this.#makeNodes(source)),
 			...show(this.#workloads.get(ofWorkloads, () => makeWorkloadSection(seen))),
 			...show(namespaces, { menu: 'kubeSection.loaded' }),
 			...show(this.#makeEvents(source), { menu: 'kubeSection.events' }),
 			...(isBackupKey(place.cluster) || isBundleKey(place.cluster) ? [] : show(makeEtcdSetSection(seen))),
 			...(cluster && isManager ? [clusterApiNode(this.#app, cluster, place, seen)] : []),
 		];
+	}
+
+	#makeNodes({ seen, place }: SectionSource): Row | undefined {
+		const { lastNodes } = this.#app.clusters.stateOf(place.cluster);
+		const { nodes, apiServerHealth } = seen.facts;
+		return lastNodes && !nodes && !apiServerHealth?.readyz.ok
+			? makeLastNodeSection(lastNodes.value, dayAndTime(lastNodes.at))
+			: makeNodeSection(seen);
+	}
+
+	#createExtender({ seen, place, cluster, row }: SectionSource): NonNullable<RowPlace['extend']> {
+		const opened = place.isCurrent ? cluster?.opened() : undefined;
+		const hasMetrics =
+			opened && this.#hasMetrics.get([opened, row], () => hasMetricsApi(opened, AbortSignal.timeout(discoveryMs)));
+		return each => (opened ? addUsage(each, opened, seen, hasMetrics ?? false) : each);
 	}
 
 	/** Refresh, and a new connection, forget what was read. */

@@ -8,6 +8,7 @@ import type { Facts } from '../../model/facts.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { describeLapseBriefly, type LiveMember } from '../../report/live-member.ts';
 import { isAboutMember, shortMemberLabel } from '../../report/member-label.ts';
+import { isCheckOfEtcd } from '../../report/page/layout.ts';
 import { roleWord } from '../../report/report-words.ts';
 import type { ClusterHealth, ClusterState } from '../clusters/cluster.ts';
 import { membersOf, podOf, podStateOf } from './member-pods.ts';
@@ -99,10 +100,7 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 	}
 	const ofMembers = new Set(rows.flatMap(({ findings }) => findings.map(findingKey)));
 	const findings = readSeen(shown.collected, shown.report).problems.filter(
-		each =>
-			!ofMembers.has(findingKey(each)) &&
-			(/^(?:kubernetes\/(?:etcd-|storage-near-quota)|etcd\/)/.test(each.check) ||
-				findMissingComponent(each) === 'etcd'),
+		each => !ofMembers.has(findingKey(each)) && (isCheckOfEtcd(each.check) || findMissingComponent(each) === 'etcd'),
 	);
 	const isCounted = rows.length > 0 && rows.every(({ isUp }) => isUp !== undefined);
 	const storage = plane && (!isCounted || plane.storage.level === 'error') ? plane.storage : undefined;

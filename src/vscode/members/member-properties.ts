@@ -13,7 +13,8 @@ export function memberProperties(member: MemberSummary, facts: Partial<Facts>, w
 	const percent = quotaPercent(member);
 	const silence = failedReplies(facts.statuses ?? []).find(({ endpoint }) => endpoint === member.endpoint)?.silence;
 	const usage = percent === undefined ? [] : [t('{0} % of quota', percent)];
-	const role = silence && !member.reachable ? `${word}: ${silence.message}` : word;
+	const state = silence?.stage === 'authentication' ? t('sign-in required') : word;
+	const role = silence && !member.reachable ? `${state}: ${silence.message}` : word;
 	const isRoleFirst = member.isLeaderless || member.role === 'learner' || (percent ?? 0) < highPercent;
 	return [
 		...memberAlarms(member, facts).map(alarm => t('alarm {0}', alarm)),

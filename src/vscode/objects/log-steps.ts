@@ -34,7 +34,7 @@ export function offerLogSteps(app: App, cluster: Cluster, target: Target, failur
 	);
 	const checkNodes = {
 		...createCommandStep(t('Check the Nodes…'), 'vm', 'quorum.checkNodes', cluster.key),
-		detail: t('Give the ssh host of {0} once. "Show Logs" then reads the log there.', host),
+		detail: t('Enter the SSH host for {0} once. "Show Logs" then reads the log over SSH.', host),
 	};
 	const own: Step[] = target.member
 		? [

@@ -8,9 +8,10 @@ const delayMs = 1000;
 /** Shows "Resume Interrupted Plan…" only while there is one. Other windows and the command line write journals, too. */
 export function watchInterruptedPlans({ connections, log }: App): Disposable {
 	const finished = new Set<string>();
+	let looks = 0;
 	const update = async () => {
-		const { hasUnfinishedPlan } = await import('../../operations/run/unfinished-plans.ts');
-		setContext('quorum.hasInterruptedPlan', await hasUnfinishedPlan(finished));
+		const { lookForInterruptedPlan } = await import('./mention-interrupted.ts');
+		setContext('quorum.hasInterruptedPlan', await lookForInterruptedPlan(finished, looks++ === 0));
 	};
 	const timer = setTimeout(() => void update().catch((error: unknown) => log.failure(error)), delayMs);
 	return Disposable.from(

@@ -9,11 +9,20 @@ export function memberOperations(id: string): Operation[] {
 	return [
 		{ label: t('Save a snapshot from this member'), savesSnapshot: true, plan: state => planSnapshot(state, id) },
 		{ label: t('Defragment this member'), planKind: 'defragment', plan: state => defragment(state, [id]) },
-		{ label: t('Transfer leadership to this member'), planKind: 'move-leader', plan: state => moveLeader(state, id) },
-		{ label: t('Promote this member to a voter'), plan: state => promote(state, id) },
+		{
+			label: t('Transfer leadership to this member'),
+			needs: 'follower',
+			planKind: 'move-leader',
+			plan: state => moveLeader(state, id),
+		},
+		{ label: t('Promote this member to a voter'), needs: 'learner', plan: state => promote(state, id) },
 		{ label: t('Change peer URLs'), planKind: 'member-update', plan: state => update(state, id) },
-		{ label: t('Remove this member'), plan: async state => (await plans()).removeMemberPlan(state, id) },
-		{ label: t('Replace this member'), plan: state => replace(state, id) },
+		{
+			label: t('Remove this member'),
+			needs: 'other-member',
+			plan: async state => (await plans()).removeMemberPlan(state, id),
+		},
+		{ label: t('Replace this member'), needs: 'other-member', plan: state => replace(state, id) },
 	];
 }
 

@@ -2,17 +2,21 @@ import { window } from 'vscode';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
+import { appliesNow } from './applies-now.ts';
 import type { Operation } from './cluster-operations.ts';
 import { choosePlanTarget } from './plan-target.ts';
 
 /** Prompts for an operation on the cluster and runs it through the plan runner. */
 export async function operateCluster(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
 	const target = await choosePlanTarget(app, cluster);
+	if (!target) {
+		return undefined;
+	}
 	const { clusterOperations } = await import('./cluster-operations.ts');
-	const placeHolder = target && t('Select an operation for {0}. You can review the plan before it runs.', target.name);
-	const chosen =
-		placeHolder && (await window.showQuickPick(clusterOperations(), { placeHolder, ignoreFocusOut: true }));
-	return target && chosen ? perform(app, target.key, chosen) : undefined;
+	const operations = clusterOperations().filter(({ needs }) => appliesNow(needs, app.clusters.stateOf(target.key)));
+	const placeHolder = t('Select an operation for {0}. You can review the plan before it runs.', target.name);
+	const chosen = await window.showQuickPick(operations, { placeHolder, ignoreFocusOut: true });
+	return chosen && perform(app, target.key, chosen);
 }
 
 export function defragmentEtcd(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {

@@ -6,6 +6,8 @@ import { isObject } from '../../base/shapes.ts';
 import { memberNamed } from '../../operations/cluster-state.ts';
 import type { App } from '../app.ts';
 import { findMember } from '../members/member-of.ts';
+import { clusterKeyOf } from '../ui/choose.ts';
+import { appliesNow } from './applies-now.ts';
 import type { Operation } from './cluster-operations.ts';
 import { memberOperations } from './member-operations.ts';
 import { perform } from './operate-cluster.ts';
@@ -20,7 +22,9 @@ export async function operateMember(app: App, node?: unknown): Promise<PlanEnd |
 	const placeHolder = wanted
 		? t('Select an operation for {0}. You can review the plan before it runs.', member ? memberLabel(member) : wanted)
 		: t('Select an operation, then a member');
-	const chosen = await window.showQuickPick(memberOperations(''), { placeHolder, ignoreFocusOut: true });
+	const live = app.clusters.stateOf(clusterKeyOf(node) ?? '');
+	const operations = memberOperations('').filter(({ needs }) => appliesNow(needs, live, member));
+	const chosen = await window.showQuickPick(operations, { placeHolder, ignoreFocusOut: true });
 	if (!chosen) {
 		return undefined;
 	}

@@ -101,7 +101,7 @@ async function chooseWanted(cluster: BackupCluster): Promise<Wanted | typeof mis
 	const { found } = await cluster.deletions();
 	const stored = new StoredCluster(backup.history, backup.root, revision, { showSecrets: false });
 	const items = [
-		{ label: t('Objects That the Cluster Lacks…'), wanted: missingObjects } as const,
+		{ label: t('Everything Deleted Since This Backup…'), wanted: missingObjects } as const,
 		...found
 			.filter(({ candidate }) => candidate)
 			.map(each => ({
@@ -111,7 +111,7 @@ async function chooseWanted(cluster: BackupCluster): Promise<Wanted | typeof mis
 			})),
 		...builtInObjects(stored, 'namespaces').map(namespace => ({
 			label: objectLabel(referenceOf(namespace)),
-			description: t('all objects of {0} that the cluster lacks', timeInWords(cluster)),
+			description: t('everything deleted from it since this backup ({0})', timeInWords(cluster)),
 			wanted: { namespace: namespace.metadata.name, at: revision, all: false },
 		})),
 	];

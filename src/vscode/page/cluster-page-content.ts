@@ -34,16 +34,16 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
 	const isOld = !health.isLive;
 	const controlPlane = controlPlaneOf(facts);
-	const headline = [...describeUnseenEtcd(shown, controlPlane), health.sentence].join(' ');
+	const detail = [...describeUnseenEtcd(shown, controlPlane), health.detail ?? ''].join(' ').trim();
 	const sentence =
 		isOld && health.at !== undefined && !shown?.report.saved
-			? t('As of {0}: {1}', dayAndTime(health.at), headline)
-			: headline;
+			? t('As of {0}: {1}', dayAndTime(health.at), health.sentence)
+			: health.sentence;
 
 	return liveBodyOf(shown && { report: shown.report, facts, controlPlane, checks: [] }, links, {
 		key,
 		name: cluster?.name ?? shown?.source.name ?? '',
-		health: { ...health, sentence },
+		health: { ...health, sentence, detail },
 		isOld,
 		diagnosis,
 		members: state.members.map(member => ({ ...member, lapse: describeLapse(member, health, Date.now()) })),
@@ -60,7 +60,7 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 	});
 }
 
-/** The user has asked about etcd, so a headline about an application begins with what is known of it. */
+/** The user has asked about etcd, so the line below a headline about an application says what is known of it. */
 function describeUnseenEtcd(run: SessionRun | undefined, plane: ControlPlane | undefined): string[] {
 	const cause = run && plane?.storage.level === 'healthy' && mainCauseOf(explain(run.report));
 	if (!cause || !isOfApplications(cause)) {
@@ -68,8 +68,8 @@ function describeUnseenEtcd(run: SessionRun | undefined, plane: ControlPlane | u
 	}
 	return [
 		run.report.members.some(({ reachable }) => reachable)
-			? t('etcd responds.')
-			: t('etcd responds, but its members were not checked.'),
+			? t('etcd is responding.')
+			: t('etcd is responding, but its members were not checked.'),
 	];
 }
 

@@ -21,6 +21,7 @@ export const pageCommands = {
 	revokeAccess: 'quorum.revokeEtcdAccess',
 	chooseCertificates: 'quorum.chooseEtcdCertificates',
 	addConnection: 'quorum.addConnection',
+	editConnection: 'quorum.editConnection',
 	ignore: 'quorum.ignoreFinding',
 	investigate: 'quorum.investigate',
 	copy: 'quorum.copyFinding',
@@ -35,6 +36,9 @@ export const pageCommands = {
 
 /** The second argument of `diagnose` that also reads the hosts which the user has named for the cluster. */
 export const withKnownHosts = 'with-known-hosts';
+
+/** The second argument of `editConnection` that asks only for user and password. */
+export const onlyLogin = 'login';
 
 /** The third argument of `restore` that lists the objects which the cluster lacks. */
 export const missingObjects = 'missing';

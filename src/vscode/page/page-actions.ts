@@ -4,12 +4,13 @@ import { findFirstTask } from '../../report/page/cards.ts';
 import type { PageAction } from '../../report/page/links.ts';
 import type { App } from '../app.ts';
 import type { Cluster, ClusterState } from '../clusters/cluster.ts';
+import { needsSignIn } from '../clusters/name-fault.ts';
 import { findNextRepair } from '../findings/card-actions.ts';
 import { placeLinkOf } from '../findings/finding-place.ts';
 import { findAccessAction } from '../kubernetes/etcd-access-part.ts';
 import { needsNodes, offersNodes } from '../nodes/unresponsive.ts';
 import { takesRollouts } from '../rollout/takes-rollouts.ts';
-import { commandLink, missingObjects, pageCommands, withKnownHosts } from './command-link.ts';
+import { commandLink, missingObjects, onlyLogin, pageCommands, withKnownHosts } from './command-link.ts';
 import { isLocalClusterStopped, isManagedCluster } from '../../procedures/find-place.ts';
 
 /** The buttons below the headline. The first is the main one: the fix, else the access that would tell more. */
@@ -40,8 +41,10 @@ function listNextSteps(app: App, { key, access }: Cluster, state: ClusterState):
 		access.kind === 'context' && (diagnosis ?? task) && findAccessAction(app.globalState, access.entry, facts);
 	const nodes = offersNodes(app, key) && action(t('Check the Nodes…'), pageCommands.checkNodes);
 	const isOnNode = task && needsNodes(shown, 'cause' in task ? task.findings : [task]);
+	const signIn = { label: t('Sign In…'), href: commandLink(pageCommands.editConnection, key, onlyLogin) };
+	const lacksLogin = kind === 'connection' && shown && needsSignIn(shown.report);
 	return [
-		findNextRepair(state) ?? (line && { ...line, label: t('Go to the Line') }),
+		lacksLogin ? signIn : (findNextRepair(state) ?? (line && { ...line, label: t('Go to the Line') })),
 		...(isOnNode ? [nodes, deeper] : [deeper, nodes]),
 		kind === 'nodes' ? action(t('Diagnose Again'), pageCommands.checkNodes) : diagnose,
 	];

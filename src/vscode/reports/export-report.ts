@@ -3,8 +3,8 @@ import type { Format } from '../../report/index.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { chooseRun } from '../ui/choose.ts';
-import { renderRun } from '../documents/index.ts';
 import { writeUri } from '../write-uri.ts';
+import { renderShown } from './render-shown.ts';
 
 const choices: readonly { readonly format: Format; readonly label: string; readonly extension: string }[] = [
 	{ format: 'html', label: 'HTML', extension: 'html' },
@@ -14,7 +14,7 @@ const choices: readonly { readonly format: Format; readonly label: string; reado
 	{ format: 'etcd-diagnosis', label: 'etcd-diagnosis JSON', extension: 'json' },
 ];
 
-/** Diagnoses a cluster if there is no report, and prompts for format and target if they are missing. Returns the written file. */
+/** Writes what the page shows now. Diagnoses a cluster if there is no report, and asks for a missing format or target. */
 export async function exportReport(
 	app: App,
 	cluster?: unknown,
@@ -34,7 +34,9 @@ export async function exportReport(
 	if (!run || !choice) {
 		return undefined;
 	}
-	const text = await renderRun(run, choice.format, app.version);
+	const { shown = run, course } = app.clusters.stateOf(run.source.key);
+	// A diagnosis in progress has only a part of its result.
+	const text = renderShown(app.session.early(run.source.key) ? run : shown, course, choice.format, app.version);
 	if (target instanceof Uri) {
 		await writeUri(target, text);
 		return target;

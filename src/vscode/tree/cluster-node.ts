@@ -69,7 +69,9 @@ export class ClusterNode implements ClusterRow {
 
 	async #openedKeys(): Promise<TreeNode[]> {
 		const keys = this.#keys;
-		return keys ? [(await import('../keys/key-nodes.ts')).keysNode(this.key, keys)] : [];
+		return keys
+			? [(await import('../keys/key-nodes.ts')).keysNode(this.key, keys, this.#app.openKeys.rootsOf(keys))]
+			: [];
 	}
 
 	#stateInWords(): string[] {

@@ -67,7 +67,7 @@ export async function listRows(
 	const lines = [
 		...(isAll ? await app.connections.problems() : []),
 		...(await app.kubernetes.contexts()).problems,
-		...(filter === '' ? [] : [t('Only contexts with "{0}"', filter)]),
+		...(filter === '' ? [] : [t('Showing contexts that match "{0}"', filter)]),
 	];
 	const names = nodes.map(node => ('key' in node ? node.key : node.item().label));
 	return { nodes, message: lines.join('\n'), look: JSON.stringify([lines, names]) };

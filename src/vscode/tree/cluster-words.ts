@@ -1,6 +1,6 @@
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
-import { ageInMinutes } from '../../base/short-age.ts';
+import { formatAgo } from '../../base/rough-duration.ts';
 import type { HealthLevel } from '../../report/health.ts';
 import { describeRecovery, describeStart } from '../../report/page/course-words.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
@@ -20,7 +20,7 @@ export function healthInWords(state: ClusterState, now: number): string[] {
 				: problem === undefined
 					? ''
 					: t('cannot connect'),
-		health.isLive || health.at === undefined ? seen : `${t('{0} ago', ageInMinutes(now - health.at))}: ${seen}`,
+		health.isLive || health.at === undefined ? seen : `${formatAgo(now - health.at)}: ${seen}`,
 	];
 	return [...new Set(words)].filter(word => word !== '');
 }

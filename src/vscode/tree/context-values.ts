@@ -1,3 +1,14 @@
+/** The menu of a context has one part of each list, in this order. `allowed`: there is no more access to etcd to allow. */
+const ofContexts = (['closed', 'connected'] as const).flatMap(link =>
+	(['', '.workload', '.noRollout'] as const).flatMap(origin =>
+		(['', '.noSsh', '.noSsh.managed'] as const).flatMap(place =>
+			(['', '.allowed'] as const).flatMap(access =>
+				(['', '.diagnosed'] as const).map(run => `kubeContext.${link}${origin}${place}${access}${run}` as const),
+			),
+		),
+	),
+);
+
 /** Types of tree items, for `when` clauses of menus. */
 export const contextValues = [
 	'action',
@@ -24,30 +35,7 @@ export const contextValues = [
 	'kubeDeleted',
 	'key',
 	'keyFolder',
-	'kubeContext.closed',
-	'kubeContext.closed.diagnosed',
-	'kubeContext.closed.noRollout',
-	'kubeContext.closed.noRollout.diagnosed',
-	'kubeContext.closed.noRollout.noSsh',
-	'kubeContext.closed.noRollout.noSsh.diagnosed',
-	'kubeContext.closed.noSsh',
-	'kubeContext.closed.noSsh.diagnosed',
-	'kubeContext.closed.workload',
-	'kubeContext.closed.workload.diagnosed',
-	'kubeContext.closed.workload.noSsh',
-	'kubeContext.closed.workload.noSsh.diagnosed',
-	'kubeContext.connected',
-	'kubeContext.connected.diagnosed',
-	'kubeContext.connected.noRollout',
-	'kubeContext.connected.noRollout.diagnosed',
-	'kubeContext.connected.noRollout.noSsh',
-	'kubeContext.connected.noRollout.noSsh.diagnosed',
-	'kubeContext.connected.noSsh',
-	'kubeContext.connected.noSsh.diagnosed',
-	'kubeContext.connected.workload',
-	'kubeContext.connected.workload.diagnosed',
-	'kubeContext.connected.workload.noSsh',
-	'kubeContext.connected.workload.noSsh.diagnosed',
+	...ofContexts,
 	'kubeNote',
 	'kubeNote.closed',
 	'kubeNote.connecting',

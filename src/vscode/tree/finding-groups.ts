@@ -100,9 +100,9 @@ export function extentOf({ cause, found, groups }: FindingGroup): string {
 		return countsInWords(found[0] ? listGrades(found[0].run.report) : []);
 	}
 	if (!cause) {
-		return count === 1 ? t('1 finding') : t('{0} findings', count);
+		return t('{0} {0|finding|findings}', count);
 	}
-	return count === 1 ? t('explains 1 finding') : t('explains {0} findings', count);
+	return t('explains {0} {0|finding|findings}', count);
 }
 
 function textOf({ run, finding }: Found): string {

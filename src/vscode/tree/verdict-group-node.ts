@@ -33,7 +33,7 @@ class VerdictGroupNode implements TreeNode {
 		return treeItem({
 			id: `${this.run.source.key}/${this.#kind}`,
 			label: wordOf(this.#kind),
-			description: count === 1 ? t('1 check') : t('{0} checks', count),
+			description: t('{0} {0|check|checks}', count),
 			icon: new ThemeIcon(icons[this.#kind]),
 			contextValue: this.refusedRun ? 'verdicts.refused' : 'verdicts',
 			children: 'closed',

@@ -42,7 +42,9 @@ export function registerStatusBar(app: App): Disposable {
 }
 
 function lineOf(state: ClusterState): string {
-	return t('{0}: {1}', state.shown?.source.name ?? '', stateInWords(state, asOf));
+	const line = t('{0}: {1}', state.shown?.source.name ?? '', stateInWords(state, asOf));
+	const { fault } = state.health;
+	return fault === undefined || line.includes(fault) ? line : `${line} · ${fault}`;
 }
 
 function iconOf(state: ClusterState | undefined): string {

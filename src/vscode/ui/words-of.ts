@@ -8,9 +8,9 @@ export function countsInWords(counted: readonly { readonly severity: Severity }[
 	const count = (severity: Severity) => counted.filter(each => each.severity === severity).length;
 	const [errors, warnings, infos] = [count('error'), count('warning'), count('info')];
 	const parts = [
-		errors === 1 ? t('1 error') : errors > 1 ? t('{0} errors', errors) : '',
-		warnings === 1 ? t('1 warning') : warnings > 1 ? t('{0} warnings', warnings) : '',
-		infos === 1 ? t('1 info') : infos > 1 ? t('{0} info', infos) : '',
+		errors > 0 ? t('{0} {0|error|errors}', errors) : '',
+		warnings > 0 ? t('{0} {0|warning|warnings}', warnings) : '',
+		infos > 0 ? t('{0} info', infos) : '',
 	].filter(part => part !== '');
 	return parts.join(', ');
 }
@@ -44,5 +44,5 @@ export function foundInWords(report: Report): string {
 
 export function unknownInWords(report: Report): string {
 	const count = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
-	return count === 0 ? '' : count === 1 ? t('1 check unknown') : t('{0} checks unknown', count);
+	return count === 0 ? '' : t('{0} {0|check|checks} unknown', count);
 }

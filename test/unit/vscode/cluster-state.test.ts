@@ -36,7 +36,7 @@ describe('The state of a cluster', () => {
 
 	it('follows a later poll, and ignores one before the diagnosis', async () => {
 		const state = await stateAfter(diagnosisOf(), pollOf(down(0, 1)));
-		assert.equal(words(state), 'no quorum, 1/3 respond');
+		assert.equal(words(state), 'no quorum, 1/3 responding');
 		assert.deepEqual(
 			state.members.filter(({ role }) => role === 'leader'),
 			[],
@@ -98,7 +98,7 @@ describe('The state of a cluster', () => {
 		const state = stateOf({ poll, known });
 		assert.deepEqual(
 			[state.health.level, stateInWords(state, String)],
-			['unknown', 'another cluster than before, 3/3 healthy'],
+			['unknown', 'different cluster at this address, 3/3 healthy'],
 		);
 	});
 
@@ -121,7 +121,7 @@ describe('The state of a cluster', () => {
 		};
 		const { id, members, health } = stateOf({ poll: await takePolls(undefined, [pollOf(down(0, 1, 2))]), known });
 		assert.deepEqual([id, members.map(({ name }) => name)], [clusterId, ['cp-0', 'cp-1', 'cp-2']]);
-		assert.deepEqual([health.level, health.short], ['error', 'no member responds']);
+		assert.deepEqual([health.level, health.short], ['error', 'no member is responding']);
 	});
 
 	it('is not green for a context without access to etcd if an etcd pod is not ready', async () => {
@@ -142,11 +142,11 @@ describe('The state of a cluster', () => {
 			);
 		const { health } = await stateAfter(diagnosisWith('True'), pollWith('False'));
 		assert.deepEqual(
-			[health.level, health.short, health.sentence],
+			[health.level, health.short, health.steadySentence],
 			[
 				'warning',
 				'2/3 etcd pods ready',
-				'Error: Pod/kube-system/etcd-cp-2 is not ready. The API server works, but 2 of 3 etcd pods are ready.',
+				'Error: Pod/kube-system/etcd-cp-2 is not ready. The API server is up, but only 2 of 3 etcd pods are ready.',
 			],
 		);
 		assert.equal((await stateAfter(diagnosisWith('False'), pollWith('True'))).health.short, 'API server ready');
@@ -183,11 +183,7 @@ describe('The state of a cluster', () => {
 				assert.equal(health.level, 'error');
 				assert.match(
 					health.sentence,
-					new RegExp(
-						alarm === 'NOSPACE'
-							? '^Writes fail because .*NOSPACE'
-							: '^Writes fail. It is not known whether reads work. Error: .*CORRUPT',
-					),
+					new RegExp(alarm === 'NOSPACE' ? '^Writes fail because .*NOSPACE' : '^Writes fail. Error: .*CORRUPT'),
 				);
 			});
 		}

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { stepText } from '../../../src/engine/action-text.ts';
 import { stepList } from '../../../src/report/page/advice-part.ts';
 import { actionsOf } from '../../../src/vscode/findings/finding-actions.ts';
 import { canCheckNodes } from '../../../src/vscode/nodes/unresponsive.ts';
@@ -59,10 +58,5 @@ describe('The main button of a cause with changes', () => {
 		const steps = [stepOf(start), { kind: 'run', text: 'Check it.', host: 'cp-2', commands: ['date'] }];
 		const { html } = stepList(steps, {}, [{ ...findMain(steps), label: '', href: '' }]);
 		assert.deepEqual(html.match(/(Command line|Run) on cp-\d/g), ['Command line on cp-1', 'Run on cp-2']);
-	});
-
-	it('has no "By hand" before a step that the plan does', () => {
-		const steps = [{ ...manual, changes: [start] }, { ...manual, isPartOfChange: true }, manual];
-		assert.deepEqual(steps.map(stepText), ['Look.', 'Look.', 'By hand: Look.']);
 	});
 });

@@ -14,7 +14,7 @@ describe('An error that the user can act on', () => {
 		assert.match(new NoResponseError('Refused.').message, /quorum diagnose --ssh/);
 		setFrontEnd('editor');
 		const error = new NoResponseError('Refused.');
-		assert.equal(error.message, 'The API server does not respond. Refused.');
+		assert.equal(error.message, 'The API server is not responding. Refused.');
 		assert.deepEqual(findNextAction(error, clusterOfKind('context')), {
 			title: 'Check the Nodes…',
 			command: 'quorum.checkNodes',

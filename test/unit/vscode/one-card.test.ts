@@ -25,7 +25,7 @@ describe('One fault, seen with a kubeconfig', () => {
 				[{ severity: 'error' }],
 			);
 			assert.equal(report.anomalies, undefined);
-			assert.match(text, name.startsWith('nospace') ? /^Writes fail/ : /^.*one more failure/);
+			assert.match(text, name.startsWith('nospace') ? /^Writes fail/ : /^.*\n.*one more failure/);
 		});
 	}
 
@@ -37,7 +37,7 @@ describe('One fault, seen with a kubeconfig', () => {
 
 	it('names the member that fails, not those that miss it', () => {
 		for (const access of ['api', 'exec']) {
-			assert.match(labelProblem(judgeRecorded(`kubeconfig/dead-member-${access}`).causes[0]), /^cp3: /);
+			assert.match(labelProblem(judgeRecorded(`kubeconfig/dead-member-${access}`).causes[0]), /^etcd on cp3: /);
 		}
 		assert.match(labelProblem(judgeRecorded('kubeconfig/nospace-api').causes[0]), /^cp1: /);
 	});

@@ -45,7 +45,7 @@ describe('The bundled sample', () => {
 	});
 
 	it('tells the story of the quota first', () => {
-		assert.match(healthOf(openSample().run.report).sentence, /^The cluster works, but writes will fail .* space quota/);
+		assert.match(healthOf(openSample().run.report).sentence, /^Writes will fail .* space quota/);
 	});
 
 	it('contains nothing about the machine that created it', () => {

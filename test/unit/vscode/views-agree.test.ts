@@ -74,7 +74,7 @@ describe('A worker whose kubelet has stopped @ci', () => {
 		await window.poll(outside);
 		window.wait(60_000);
 		await window.poll(timedOut);
-		assert.equal(window.state.health.sentence, 'The API server does not respond.');
+		assert.equal(window.state.health.sentence, 'The API server is not responding.');
 		await window.poll(outside);
 		assert.match(window.state.health.sentence, found);
 	});
@@ -113,7 +113,7 @@ describe('A worker whose kubelet has stopped @ci', () => {
 		const { nodes, apiServerHealth, statuses, memberLists, linearizableReads } = onNodes;
 		const facts = { now: onNodes.now, nodes, apiServerHealth, statuses, memberLists, linearizableReads };
 		const { health } = (await new ReplayedWindow(start).poll(facts)).state;
-		assert.equal(health.sentence, 'The cluster works, but the kubelet on worker-1 has stopped reporting.');
+		assert.equal(health.sentence, 'The kubelet on worker-1 has stopped reporting.');
 		const [cause] = (await new ReplayedWindow(start).poll(outside)).causes;
 		assert.equal(objectOfProblem(findingFor(cause), outside).metadata.name, 'worker-1');
 	});
@@ -132,7 +132,7 @@ describe('A worker whose kubelet has stopped @ci', () => {
 
 describe('The views of a cluster @ci', () => {
 	const drills = {
-		'kubeadm-1-003': 'an API server that is down while etcd works',
+		'kubeadm-1-003': 'an API server that is down while etcd is up',
 		'kubeadm-2-006': 'two of three API servers that are down',
 		'kubeadm-2-017': 'an etcd that does not start',
 		'kubeadm-4-011': 'an expired certificate of the controller manager',

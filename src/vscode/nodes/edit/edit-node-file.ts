@@ -49,7 +49,7 @@ async function editNamedFile(app: App, key: string, name: string, line: number |
 	const run = await findRunOfNodes(app, key, each => findEditableFile(each, name) !== undefined);
 	const found = findEditableFile(run, name);
 	if (run && !found) {
-		throw new ExpectedError(t('{0} is not among the files that Quorum can edit on the nodes.', name));
+		throw new ExpectedError(t('{0} is not one of the node files that Quorum can edit.', name));
 	}
 	return found && edit(app, found, line);
 }

@@ -18,7 +18,7 @@ export async function editOwnFile(app: App, document: TextDocument, changed?: st
 	const run = await findRunOfNodes(app, thisMachineKey, each => findEditableFile(each, path) !== undefined);
 	const found = findEditableFile(run, path);
 	if (run && !found) {
-		throw new ExpectedError(t('{0} is not among the files that Quorum can edit on the nodes.', path));
+		throw new ExpectedError(t('{0} is not one of the node files that Quorum can edit.', path));
 	}
 	if (!found) {
 		return undefined;

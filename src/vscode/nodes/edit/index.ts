@@ -23,7 +23,7 @@ function registerViews(app: App): Disposable {
 		read: async uri => ({ text: await app.documents.provideTextDocumentContent(uri), modifiedAt }),
 	});
 	const message = new MarkdownString(
-		`${t('This is the file as the diagnosis has read it.')} [${t('Edit on Node')}](command:quorum.editNodeFile)`,
+		`${t('This is the file as it was during the diagnosis.')} [${t('Edit on Node')}](command:quorum.editNodeFile)`,
 	);
 	message.isTrusted = { enabledCommands: ['quorum.editNodeFile'] };
 	return Disposable.from(

@@ -106,7 +106,7 @@ describe('The row of a cluster', () => {
 		} as const;
 		assert.deepEqual([healthMark(live), healthInWords(live, now)], ['healthy', ['3/3 healthy']]);
 		assert.equal(healthMark(old), 'old');
-		assert.match(healthInWords(old, now + 300_000).join(), /^5m ago: 3\/3/);
+		assert.match(healthInWords(old, now + 300_000).join(), /^5 min ago: 3\/3/);
 		assert.equal(healthMark(clusterStateOf(nothingKnown)), 'none');
 	});
 
@@ -129,9 +129,9 @@ describe('The row of a cluster', () => {
 			const report = { ...run.report, verdicts: [...run.report.verdicts], state };
 			return clusterStateOf({ ...nothingKnown, diagnosis: { ...run, report }, isLive: true });
 		});
-		assert.match(idle.health.sentence, /No client wrote/);
-		assert.equal(idle.health.steadySentence, busy.health.sentence);
-		assert.equal(busy.health.steadySentence, busy.health.sentence);
+		assert.match(idle.health.detail, /No writes/);
+		assert.equal(idle.health.steadySentence, busy.health.steadySentence);
+		assert.equal(busy.health.steadySentence, `${busy.health.sentence} ${busy.health.detail}`);
 	});
 
 	it('has one line for all checks', () => {

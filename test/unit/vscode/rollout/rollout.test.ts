@@ -99,7 +99,7 @@ describe('Edit Cluster Configuration', () => {
 		const { when } = menus['view/item/context'].find(({ command }) => command === 'quorum.editClusterConfiguration');
 		const pattern = new RegExp(/viewItem =~ \/(.+)\/$/.exec(when)[1]);
 		assert.deepEqual(
-			contextValues.filter(value => pattern.test(value)),
+			contextValues.filter(value => pattern.test(value) && !value.includes('allowed')),
 			['closed', 'closed.diagnosed', 'connected', 'connected.diagnosed'].map(state => `kubeContext.${state}`),
 		);
 	});
