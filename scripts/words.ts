@@ -88,7 +88,9 @@ function visit(node: ts.Node, found: Found): void {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(table => visitTable(table, found));
 		} else if (remedyMakers.includes(node.expression.text)) {
 			remedyTexts(node).forEach(({ text }) => found.key(text));
-		} else if (['cause', 'manualCause', 'check', 'configCheck', 'hostCheck'].includes(node.expression.text)) {
+		} else if (
+			['cause', 'manualCause', 'causeOf', 'check', 'configCheck', 'hostCheck'].includes(node.expression.text)
+		) {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(value => visitCheck(value, found));
 		}
 	}

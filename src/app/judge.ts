@@ -183,12 +183,12 @@ function notesOnMembers(facts: Partial<Facts>, state: ClusterState | undefined):
 	return [
 		forFrontEnd({
 			commandLine: t(
-				'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs. `--discover` does so if the URLs that they advertise work from here.',
+				'Not queried: {0} of {1} {1|member|members}, because no given endpoint leads to them. Add their URLs. `--discover` does so if the URLs that they advertise work from here.',
 				state.notQueried,
 				state.members,
 			),
 			editor: t(
-				'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs to the connection.',
+				'Not queried: {0} of {1} {1|member|members}, because no given endpoint leads to them. Add their URLs to the connection.',
 				state.notQueried,
 				state.members,
 			),

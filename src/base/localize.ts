@@ -10,15 +10,32 @@ export function languageTag(): string {
 	return Object.keys(translations).length > 0 ? 'zh-CN' : 'en';
 }
 
+const placeholder = /\{(\d+)(?:\|([^{|}]*)\|([^{|}]*))?\}/g;
+
+/** Created on first use, because that loads locale data. */
+let pluralRules: Intl.PluralRules | undefined;
+
 /**
  * Translates a sentence for the user. `message` is the English text with `{0}`, `{1}` … for `args`. It is also the key,
- * so it must be a literal that the extraction script can find.
+ * so it must be a literal that the extraction script can find. `{0|key|keys}` is the singular or the plural for the
+ * number in `{0}`. A translation leaves it out if its language has one form.
  */
 export function t(message: string, ...args: readonly (string | number)[]): string {
 	const words = translations[message] ?? message;
-	return args.length === 0
-		? words
-		: words.replace(/\{(\d+)\}/g, (whole, index: string) => String(args[Number(index)] ?? whole));
+	if (args.length === 0) {
+		return words;
+	}
+	return words.replace(placeholder, (whole, index: string, singular?: string, plural?: string) => {
+		const value = args[Number(index)];
+		if (value === undefined) {
+			return whole;
+		}
+		if (singular === undefined || plural === undefined) {
+			return String(value);
+		}
+		pluralRules ??= new Intl.PluralRules('en');
+		return pluralRules.select(Number(value)) === 'one' ? singular : plural;
+	});
 }
 
 /** Marks a table of sentences for the extraction script. They are translated when shown, by `t(entry.description)`. */

@@ -38,7 +38,7 @@ async function printStatistics({ limit, format, ...flags }: LiveStatsFlags): Pro
 	const host = terminalHost();
 	const { connection, secrets } = await enterOf(flags);
 	notify(`! ${t('This lists all keys of a member, page by page. It adds noticeable load to a large cluster.')}`);
-	const onKeys = (keys: number) => showStatus(t('{0} keys', keys));
+	const onKeys = (keys: number) => showStatus(t('{0} {0|key|keys}', keys));
 	try {
 		const rows = await liveStatistics(connection, secrets, { timeoutMs: flags.timeout, limit, onKeys }, host.signal);
 		const columns = liveColumns();

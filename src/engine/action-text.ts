@@ -1,11 +1,9 @@
 import { t } from '../base/localize.ts';
 import type { ActionStep } from '../model/action.ts';
-import { isOfChange } from '../model/changes/find-changes.ts';
 
 /** The sentences of a step, which every view shows before its commands. */
-export function stepText(step: ActionStep): string {
-	const { kind, text, warning, host, commands = [] } = step;
-	const parts = [kind === 'manual' && commands.length === 0 && !isOfChange(step) ? t('By hand: {0}', text) : text];
+export function stepText({ text, warning, host, commands = [] }: ActionStep): string {
+	const parts = [text];
 	if (warning !== undefined) {
 		parts.push(t('Warning: {0}', warning));
 	}

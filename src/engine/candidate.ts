@@ -12,6 +12,8 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly explains?: readonly Finding[];
 	/** For a cause that has several public IDs, titles or faults. */
 	readonly variant?: Partial<Variant>;
+	/** The object that has the fault, such as `kubelet on cp-1`. It goes before a title that names only the kind of fault. */
+	readonly about?: string | undefined;
 	/** Its line in a file of a host. Files of the workspace are found by `anchor`. */
 	readonly location?: Location | undefined;
 	/** The field with the mistake, in each object that has it. The findings about that object are shown there. */
@@ -59,7 +61,7 @@ export interface SameFault {
 	/** The name of the member or node. */
 	readonly place: string;
 	/** What changes for several places. By default, they have all their evidence and actions, and the worst impact. */
-	describe(places: readonly string[]): Partial<Explanation>;
+	describe(places: readonly string[]): Partial<Explanation> & Pick<Proposed, 'about'>;
 }
 
 /** The title is translated. */

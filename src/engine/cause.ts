@@ -159,11 +159,11 @@ function judgeCertainty({ isFallback, isProved, proposed }: Candidate): NonNulla
 
 export function toFoundCause(candidate: Candidate): FoundCause {
 	const { id, title, isFallback, proposed, steps, findings, after } = candidate;
-	const { because, evidence, impact, layer, effect, anchor, location, urgentIf } = proposed;
+	const { about, because, evidence, impact, layer, effect, anchor, location, urgentIf } = proposed;
 	return {
 		cause: id,
 		...(proposed.variant?.fault !== undefined && { fault: proposed.variant.fault }),
-		title,
+		title: about === undefined ? title : t('{0}: {1}', about, title),
 		because,
 		evidence,
 		impact,

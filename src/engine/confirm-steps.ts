@@ -9,6 +9,6 @@ export function confirmSteps(causes: readonly FoundCause[], facts: Partial<Facts
 }
 
 export function withholdSteps(cause: FoundCause): FoundCause {
-	const action = t('The steps follow when Quorum has read the current details of the cluster.');
+	const action = t('Quorum shows the steps as soon as it has read the current details of the cluster.');
 	return { ...cause, action, steps: [{ kind: 'run', text: action }], isUnconfirmed: true };
 }

@@ -1,3 +1,5 @@
+import { folderOf } from '../base/host-paths.ts';
+
 /** One value that a script printed with `put`. */
 export interface Entry {
 	readonly kind: string;
@@ -53,19 +55,20 @@ export type StateQuestion =
 export class HostFacts {
 	/** Questions without an answer, as arguments of `stateScript`. */
 	readonly open = new Set<string>();
-	readonly #entries: readonly Entry[];
+	readonly #byKind: ReadonlyMap<string, readonly Entry[]>;
 
 	/** With `texts`, the host looks as if the files at these paths had them. */
 	constructor(output: string, texts: ReadonlyMap<string, string> = new Map()) {
-		const entries = output.split('\n').flatMap(line => {
-			const [, kind, subject = '', base64 = ''] = /^(\w+)(?: (.*))?\t([A-Za-z\d+/]*={0,2})$/.exec(line) ?? [];
-			return kind === undefined || base64.length % 4 !== 0 ? [] : [{ kind, subject, text: decode(base64) }];
-		});
-		this.#entries = texts.size === 0 ? entries : entries.map(entry => replaceTexts(entry, texts));
+		const entries = output.split('\n').flatMap(parseEntry);
+		const all =
+			texts.size === 0
+				? entries
+				: [...entries.map(entry => replaceTexts(entry, texts)), ...listNewFiles(entries, texts)];
+		this.#byKind = Map.groupBy(all, ({ kind }) => kind);
 	}
 
-	all(kind: string): Entry[] {
-		return this.#entries.filter(entry => entry.kind === kind);
+	all(kind: string): readonly Entry[] {
+		return this.#byKind.get(kind) ?? [];
 	}
 
 	get(kind: string, subject?: string): string | undefined {
@@ -81,6 +84,29 @@ export class HostFacts {
 	}
 }
 
+/** The value is in base64. One plain word can also stand between colons, which saves the host a program. */
+function parseEntry(line: string): Entry[] {
+	const [, kind, subject = '', word, base64 = ''] =
+		/^(\w+)(?: (.*))?\t(?::([\w./-]*):|([A-Za-z\d+/]*={0,2}))$/.exec(line) ?? [];
+	if (kind === undefined || base64.length % 4 !== 0) {
+		return [];
+	}
+	return [{ kind, subject, text: word === undefined ? decode(base64) : `${word}\n` }];
+}
+
+const fileKinds = ['file', 'config', 'environment'];
+
+/** The answers that a host would give if it had the files that it lacks. */
+function listNewFiles(entries: readonly Entry[], texts: ReadonlyMap<string, string>): Entry[] {
+	const has = (kind: string, subject: string): boolean =>
+		entries.some(each => each.kind === kind && each.subject === subject);
+	return [...texts].flatMap(([subject, text]) => {
+		const isAsked = (kind: string): boolean =>
+			has('asked', `${kind} ${subject}`) || (kind === 'file' && has('asked', `folder ${folderOf(subject)}`));
+		return fileKinds.filter(kind => isAsked(kind) && !has(kind, subject)).map(kind => ({ kind, subject, text }));
+	});
+}
+
 function replaceTexts(entry: Entry, texts: ReadonlyMap<string, string>): Entry {
 	if (entry.kind === 'service') {
 		// `systemctl cat` puts the path before each file.
@@ -91,7 +117,7 @@ function replaceTexts(entry: Entry, texts: ReadonlyMap<string, string>): Entry {
 		});
 		return { ...entry, text: parts.join('') };
 	}
-	const isFile = ['file', 'config', 'environment'].includes(entry.kind);
+	const isFile = fileKinds.includes(entry.kind);
 	return isFile ? { ...entry, text: texts.get(entry.subject) ?? entry.text } : entry;
 }
 

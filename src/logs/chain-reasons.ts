@@ -35,7 +35,7 @@ const etcd: Server = {
 	steps: [
 		{
 			remedy: unlessManaged(
-				'Check that etcd is running on this address, and read its log.',
+				'Check that etcd is running at this address, and read its log.',
 				composed('Check that etcd is running on this address.', howToRead('etcd')),
 			),
 		},

@@ -22,10 +22,10 @@ export function describeGroup({ document }: LogDigest, group: LogGroup): string 
 function describeField(field: string, values: LogGroup['details'], lines: number): string {
 	const [first] = values;
 	if (first && values.length > 1 && values.length < lines && values.every(({ count }) => count === 1)) {
-		return t('Field {0} varies, for example: {1}.', field, first.value);
+		return t('The value of "{0}" varies, for example: {1}.', field, first.value);
 	}
 	const listed = values.map(({ value, count }) => (lines === 1 ? value : `${value} (${count})`));
-	return t('Field {0}: {1}.', field, listed.join(', '));
+	return t('Values of "{0}": {1}.', field, listed.join(', '));
 }
 
 function describeCount(name: string, { line, text = line, count, lineNumber, first, last }: LogGroup): string {

@@ -75,7 +75,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'credentials-rejected',
-		title: 'Token or credentials are not accepted',
+		title: 'Token or credentials are rejected',
 		reasons: [
 			'unauthorized',
 			'k3s-token',
@@ -94,7 +94,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'permission-denied',
-		title: 'Permission is denied',
+		title: 'Permission denied',
 		reasons: [
 			'permission',
 			'forbidden',
@@ -113,7 +113,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'setting-unknown',
-		title: 'Flag or setting is not known',
+		title: 'Unknown flag or setting',
 		reasons: [
 			'unknown-flag',
 			'usage-printed',
@@ -129,7 +129,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'setting-invalid',
-		title: 'Setting has an invalid value',
+		title: 'Invalid value in a setting',
 		reasons: [
 			'locked-feature-gate',
 			'invalid-flag-value',
@@ -177,7 +177,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'file-refused',
-		title: 'Configuration file cannot be used',
+		title: 'Invalid configuration file',
 		reasons: [
 			'file-syntax',
 			'runtime-config-invalid',
@@ -226,7 +226,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'versions-apart',
-		title: 'Versions do not fit together',
+		title: 'Incompatible versions',
 		reasons: [
 			'etcd-version-skipped',
 			'etcd-version-too-old',
@@ -274,7 +274,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'state-left',
-		title: 'State of an earlier run is in the way',
+		title: 'Leftover state from an earlier run',
 		reasons: [
 			'k3s-reset-repeated',
 			'etcdctl-restore-target-used',
@@ -297,7 +297,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'member-change-stuck',
-		title: 'Change of the members does not finish',
+		title: 'Membership change is stuck',
 		reasons: [
 			'talos-etcd-waits',
 			'talos-etcd-learner',
@@ -323,7 +323,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'address-missing',
-		title: 'Host lacks the address in its configuration',
+		title: 'Configured IP address is not on the host',
 		reasons: ['no-address', 'k3s-node-ip-missing', 'kubelet-node-ip'],
 	},
 	{
@@ -343,12 +343,12 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 			'coredns-overloaded',
 		],
 	},
-	{ id: 'proxy-in-the-way', title: 'Proxy is in the way', reasons: ['proxy', 'kubeadm-proxy'] },
-	{ id: 'no-route', title: 'Network has no route', reasons: ['no-route', 'api-server-no-route'] },
-	{ id: 'connection-refused', title: 'Connection is refused or closed', reasons: ['refused', 'closed'] },
+	{ id: 'proxy-in-the-way', title: 'Proxy is blocking the connection', reasons: ['proxy', 'kubeadm-proxy'] },
+	{ id: 'no-route', title: 'No route to host', reasons: ['no-route', 'api-server-no-route'] },
+	{ id: 'connection-refused', title: 'Connection refused or closed', reasons: ['refused', 'closed'] },
 	{
 		id: 'server-silent',
-		title: 'Server does not respond',
+		title: 'Server is not responding',
 		reasons: [
 			'timeout',
 			'not-ready',
@@ -365,7 +365,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	{ id: 'defragmentation-timeout', title: 'etcdctl defrag timed out', reasons: ['defragmentation-outlasts-command'] },
 	{
 		id: 'etcd-unavailable',
-		title: 'etcd does not serve requests',
+		title: 'etcd is not serving requests',
 		reasons: [
 			'k3s-etcd-silent',
 			'k3s-waits-for-etcd',
@@ -383,7 +383,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'api-server-unavailable',
-		title: 'API server does not serve requests',
+		title: 'API server is not serving requests',
 		reasons: [
 			'k3s-waits-for-api-server',
 			'k3s-api-server-not-ready',
@@ -395,7 +395,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'runtime-unusable',
-		title: 'Container runtime does not work',
+		title: 'Container runtime is not working',
 		reasons: [
 			'k3s-containerd-exits',
 			'runtime-cri-not-loaded',
@@ -442,7 +442,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 		title: 'Disk is full',
 		reasons: ['no-space', 'sqlite-full', 'etcd-disk-full', 'kubelet-disk-pressure'],
 	},
-	{ id: 'disk-fails', title: 'Disk fails or is read-only', reasons: ['read-only', 'io-error'] },
+	{ id: 'disk-fails', title: 'Disk is failing or read-only', reasons: ['read-only', 'io-error'] },
 	{
 		id: 'slow-disk',
 		title: 'Disk or database is too slow',
@@ -455,17 +455,17 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'out-of-memory',
-		title: 'Memory is used up',
+		title: 'Out of memory',
 		reasons: ['no-memory', 'out-of-memory', 'container-out-of-memory', 'container-init-killed'],
 	},
 	{
 		id: 'limit-reached',
-		title: 'Limit of files or processes is reached',
+		title: 'File or process limit reached',
 		reasons: ['too-many-files', 'no-process', 'inotify-limit', 'container-seccomp-memory', 'container-keyring-quota'],
 	},
 	{ id: 'settings-conflict', title: 'Pod CIDR of a node is outside the cluster CIDR', reasons: ['node-cidr-outside'] },
 	{ id: 'not-a-member', title: 'Member is registered with another address', reasons: ['k3s-member-address-changed'] },
-	{ id: 'probe-refused', title: 'Probes of the kubelet are refused', reasons: ['probe-refused'] },
+	{ id: 'probe-refused', title: 'Kubelet probes are refused', reasons: ['probe-refused'] },
 	{ id: 'clock-wrong', title: 'Clock is wrong', reasons: ['clock'] },
 	{ id: 'swap-on', title: 'Swap is on', reasons: ['kubelet-swap', 'kubeadm-swap', 'kubeadm-swap-warning'] },
 	{
@@ -493,7 +493,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'preflight-fails',
-		title: 'Preflight check fails',
+		title: 'Preflight check failed',
 		reasons: [
 			'k3s-etcd-user-missing',
 			'kubeadm-resources',
@@ -511,7 +511,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'pod-addresses-used-up',
-		title: 'No address is left for pods',
+		title: 'No IP addresses left for pods',
 		reasons: [
 			'node-cidrs-exhausted',
 			'cni-addresses-exhausted',
@@ -524,7 +524,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'pod-network-down',
-		title: 'Pod network does not work',
+		title: 'Pod network is not working',
 		reasons: [
 			'flannel-pod-cidr',
 			'cni-agent-down',
@@ -585,10 +585,10 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 			'service-account-missing',
 		],
 	},
-	{ id: 'no-node-fits', title: 'No node fits a pod', reasons: ['pod-unschedulable'] },
+	{ id: 'no-node-fits', title: 'Pod cannot be scheduled on any node', reasons: ['pod-unschedulable'] },
 	{
 		id: 'machine-change-stuck',
-		title: 'Change of a Machine is held back',
+		title: 'Machine change is blocked',
 		reasons: ['capi-remediation-refused', 'capi-drain-blocked', 'capi-infrastructure-waiting'],
 	},
 	{
@@ -615,7 +615,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'volume-not-provided',
-		title: 'Claim gets no volume',
+		title: 'Claim is not getting a volume',
 		reasons: [
 			'csi-provisioner-awaited',
 			'claim-without-class',
@@ -649,7 +649,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 	},
 	{
 		id: 'network-table-full',
-		title: 'Network table of the node is full',
+		title: 'Node network table is full',
 		reasons: ['cilium-conntrack-full', 'cilium-policy-map-full', 'conntrack-table-full'],
 	},
 	{

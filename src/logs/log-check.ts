@@ -68,7 +68,7 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup, at: Installa
 	if (isRepeated && !group.isFatal && hasStopped(log, group) && !hasReason(log, group)) {
 		return {
 			...problem,
-			message: `${problem.message} ${t('The log goes on without it.')}`,
+			message: `${problem.message} ${t('The error does not recur later in the log.')}`,
 			severity: 'info',
 			hasEnded: true,
 			remedy: t('Nothing to repair now.'),

@@ -25,7 +25,7 @@ export function findDoubts(logs: readonly LogDigest[]): { doubts: string[]; open
 	return {
 		doubts: [
 			...notes,
-			...(more > 1 ? [t('{0} more logs do not show that their program runs.', more)] : []),
+			...(more > 1 ? [t('{0} more {0|log does|logs do} not show that {0|its|their} program runs.', more)] : []),
 			...(isCutLine(telling?.text ?? '') ? [askForWholeLines()] : []),
 		],
 		openError: telling && describeOpenError(telling),
@@ -129,7 +129,7 @@ function endingOf({ document, program, ending, isRunning, unreadFrom, foreign, l
 		);
 	}
 	if (isRunning) {
-		return t('{0}: {1} runs, but keeps logging errors.', name, program);
+		return t('{0}: {1} is running, but keeps logging errors.', name, program);
 	}
 	if (ending === 'error') {
 		return t('{0}: {1} ended with an error.', name, program);

@@ -39,7 +39,7 @@ export function joinLogs(key: unknown, log: LogDigest, first: Pick<Proposed, 'be
 		place: nameOfLog(log.document),
 		describe: ([, ...others]) => ({
 			because: first.because,
-			evidence: [...first.evidence, ...(others.length > 0 ? [t('The same is in {0}.', namesOf(others))] : [])],
+			evidence: [...first.evidence, ...(others.length > 0 ? [t('The same error is in {0}.', namesOf(others))] : [])],
 		}),
 	};
 }

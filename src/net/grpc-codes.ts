@@ -1,5 +1,12 @@
 /** The gRPC status codes that are evaluated; other errors are classified by their message. */
-export const grpcCodes = { ok: 0, permissionDenied: 7, unimplemented: 12, unauthenticated: 16 } as const;
+export const grpcCodes = {
+	ok: 0,
+	deadlineExceeded: 4,
+	permissionDenied: 7,
+	unimplemented: 12,
+	unavailable: 14,
+	unauthenticated: 16,
+} as const;
 
 export class GrpcError extends Error {
 	readonly code: number;

@@ -151,7 +151,7 @@ export function memberNamed({ members }: ClusterState, wanted: string): MemberSt
 export function liveMemberNamed(state: ClusterState, wanted: string): LiveMember {
 	const member = memberNamed(state, wanted);
 	if (!isLive(member)) {
-		throw new ExpectedError(t('{0} does not respond: {1}', nameOrId(member), member.silence ?? ''));
+		throw new ExpectedError(t('{0} is not responding: {1}', nameOrId(member), member.silence ?? ''));
 	}
 	return member;
 }
@@ -221,5 +221,5 @@ export function silences({ members }: ClusterState): string[] {
 }
 
 export function silenceInWords(member: MemberState): string {
-	return t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started'));
+	return t('{0} is not responding: {1}', nameWithId(member), member.silence ?? t('it has never started'));
 }

@@ -1,3 +1,4 @@
+import { ExpectedError } from '../base/errors.ts';
 import type { DiagnoseAction } from './changes/diagnosis-shape.ts';
 import type { Action, AllOf, Condition, LogCondition } from './plan.ts';
 import type { ConfigAction } from './rollout/config-step.ts';
@@ -19,6 +20,9 @@ export interface StepRun {
 	/** Reports by how much the action has shrunk a database file, as measured before and after it. */
 	freed?(bytes: number): void;
 }
+
+/** The action has changed nothing, and would fail at each further attempt: only a new plan can go on. */
+export class PlanOutdated extends ExpectedError {}
 
 /** Runs actions and checks conditions of one kind. Throws `ExpectedError` on failure. */
 export interface Executor<A, C> {

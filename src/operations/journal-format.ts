@@ -21,6 +21,8 @@ const entry = v.variant('kind', [
 		freedBytes: v.exactOptional(v.number()),
 		// The step stopped before its action, so a result that exists later is not from this attempt.
 		stoppedBeforeAction: v.exactOptional(v.boolean()),
+		// The step can never succeed, so the plan is not offered for resuming.
+		isOutdated: v.exactOptional(v.boolean()),
 	}),
 	// The way back of a step ran, because the plan stopped in its trial.
 	v.object({ kind: v.literal('put-back'), at: moment, step: text, isDone: v.boolean(), reported: text }),

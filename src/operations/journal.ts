@@ -37,7 +37,8 @@ export function hasActed({ entries }: Pick<Journal, 'entries'>, { id }: Step): b
 }
 
 export function canResume(journal: Journal): boolean {
-	return !isFinished(journal) && (!isPlanOfChanges(journal.plan) || isInterruptedRollout(journal));
+	const isOutdated = journal.entries.some(entry => entry.kind === 'after' && entry.isOutdated);
+	return !isFinished(journal) && !isOutdated && (!isPlanOfChanges(journal.plan) || isInterruptedRollout(journal));
 }
 
 /** A fix is never resumed, because its fault may be gone. Nor is a rollout that has failed, because it has put its node back. */

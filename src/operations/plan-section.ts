@@ -157,7 +157,7 @@ function commandOf({ command }: Step): Html | undefined {
 	const text = html`<pre class="command">${command}</pre>`;
 	if (lines > maxLines) {
 		return html`<details>
-			<summary>${t('Script with {0} lines', lines)}</summary>
+			<summary>${t('Script with {0} {0|line|lines}', lines)}</summary>
 			${text}
 		</details>`;
 	}

@@ -45,7 +45,7 @@ function stepBlocks(step: Step, number: number, journal: Journal | undefined, is
 	const standing = journal && standingInWords(journal, step);
 	const facts = [
 		...(reliesOn.length > 0
-			? [t('Checked again first: {0}', reliesOn.map(({ condition }) => conditionInWords(condition)).join('; '))]
+			? [t('Rechecked first: {0}', reliesOn.map(({ condition }) => conditionInWords(condition)).join('; '))]
 			: []),
 		...(isPointOfNoReturn
 			? [

@@ -150,7 +150,7 @@ function adoptStep({ restored, owners }: Adoption, kubectl: readonly string[]): 
 	return {
 		id: `adopt${restored.key}`,
 		title: t('Patch {0}: set its owner {1}', labelOf(restored.object), names),
-		part: t('Patch the restored objects that had owners: set these again'),
+		part: t('Patch the restored objects to set their owners again'),
 		action: { kind: 'kubernetes', adopt, owners },
 		command: `${run('patch', resourceOf(adopt), adopt.name, '--type=merge', '-p')} ${pieces.join('')}`,
 		canRepeat: true,

@@ -18,7 +18,7 @@ import { isStopped } from './find-place.ts';
 export function describeSilence(place: ClusterPlace | undefined, isUnconnected: boolean): string {
 	return isStopped(place, isUnconnected)
 		? t('The {0} is not running.', nameLocalCluster(place))
-		: t('The API server does not respond.');
+		: t('The API server is not responding.');
 }
 
 /** The steps for an API server that does not respond. `isUnconnected`: nothing accepts a connection at its address. */

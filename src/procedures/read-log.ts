@@ -12,7 +12,7 @@ export function journalOf(unit: string): Call {
 }
 
 function read(target: Target, ...calls: readonly Call[]): ManualStep[] {
-	return [at(target, t('Read the end of the log of {0}.', target.component), ...calls)];
+	return [at(target, t('Read the end of the {0} log.', target.component), ...calls)];
 }
 
 function onNode(_installation: unknown, target: Target): ManualStep[] {
@@ -39,7 +39,7 @@ export const readLog = procedure<[Target], ManualStep[]>({
 	},
 	talos(_talos, target) {
 		const { component } = target;
-		const text = t('Read the end of the log of {0}.', component);
+		const text = t('Read the end of the {0} log.', component);
 		if (!component.startsWith('kube-')) {
 			const service = component === 'containerd' ? 'cri' : component;
 			return [manual(text, { calls: [talosctl(target, 'logs', service, '--tail=50')] })];

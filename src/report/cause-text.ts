@@ -45,7 +45,7 @@ export function causeSections(report: Report, explained: Explained, options: Cau
 			const place = each.location ? ` ${formatLocation(each.location)}` : '';
 			return wrapped(`${shown.length + index + 1}. ${sentencesOf(each, explained)[0] ?? each.title}${place}`, '   ');
 		}),
-		more > 0 ? [t('{0} more causes. Use --details to list them.', more)] : [],
+		more > 0 ? [t('{0} more {0|cause|causes}. Use --details to list them.', more)] : [],
 		more <= 0 && rest.length > 0 && !options.isTight ? [t('Use --details to show their evidence and steps.')] : [],
 	];
 }
@@ -91,7 +91,7 @@ function causeLines(
 	const more = details ? 0 : sentences.length - maxSentences;
 	const seen =
 		more > 1
-			? [...sentences.slice(0, maxSentences), t('{0} more facts. Use --details to list them.', more)]
+			? [...sentences.slice(0, maxSentences), t('{0} more {0|fact|facts}. Use --details to list them.', more)]
 			: sentences;
 	return [
 		...seen.flatMap(sentence =>
@@ -110,10 +110,7 @@ function explainedLines(findings: ExplainedCause['findings'], indent: string, de
 		return [indent + t('Explains:'), ...lines.flatMap(line => wrapped(line, `${indent}    `))];
 	}
 	const checks = [...new Set(findings.map(({ check }) => check))].join(', ');
-	const text =
-		findings.length === 1
-			? t('explains 1 finding: {0}', checks)
-			: t('explains {0} findings: {1}', findings.length, checks);
+	const text = t('explains {0} {0|finding|findings}: {1}', findings.length, checks);
 	return wrapped(indent + text, `${indent}  `);
 }
 
@@ -132,7 +129,7 @@ function stepLines(steps: ExplainedCause['steps'], margin: string, details: bool
 		},
 	);
 	if (!details && steps.some(({ byHand }) => byHand)) {
-		lines.push(`${margin}  ${t('Use --details to show the steps without this plan.')}`);
+		lines.push(`${margin}  ${t('Use --details to show the manual steps.')}`);
 	}
 	return lines;
 }

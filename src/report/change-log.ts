@@ -48,9 +48,7 @@ function timeOf({ takenAt }: Report): string {
 }
 
 function unknownLine(count: number): string[] {
-	return count === 0
-		? []
-		: [count === 1 ? t('1 more check could not run.') : t('{0} more checks could not run.', count)];
+	return count === 0 ? [] : [t('{0} more {0|check|checks} could not run.', count)];
 }
 
 function lineOf(change: string, { severity, message, check }: Finding): string {

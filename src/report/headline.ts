@@ -9,7 +9,9 @@ import { hasFinding } from '../engine/verdict.ts';
 import { nothingFound } from './nothing-found.ts';
 import { briefProblem } from './problem-words.ts';
 import { describeSavedState } from './bundle/saved-words.ts';
+import { detail, fault, joinSentences, type Sentence } from './sentence.ts';
 import {
+	causeSentence,
 	describeAlreadyDown,
 	describeShortfalls,
 	describeState,
@@ -18,17 +20,44 @@ import {
 	describeStatus,
 } from './state-words.ts';
 
-/** The first line: whether the cluster works, and why not. Undefined for files without a cause, which have no state. */
-export function headlineOf(explained: FirstLineInput): string | undefined {
-	return listHeadlineSentences(explained)?.join(' ');
+/** The top of a report. */
+export interface Headline {
+	/** What fails. If nothing does, the state of the cluster. */
+	readonly sentence: string;
+	/** The second line: what still works. */
+	readonly detail?: string;
 }
 
-export function listHeadlineSentences(explained: FirstLineInput): string[] | undefined {
+/** Undefined for files without a cause, which have no state. */
+export function splitHeadline(explained: FirstLineInput): Headline | undefined {
+	const sentences = listSentences(explained);
+	if (sentences === undefined) {
+		return undefined;
+	}
+	const faults = sentences.filter(({ isFault }) => isFault);
+	const first = faults.length > 0 ? faults : sentences.slice(0, 1);
+	const second = sentences.filter(each => !first.includes(each));
+	const join = (line: readonly Sentence[]): string => joinSentences(line.map(({ text }) => text));
+	return { sentence: join(first), ...(second.length > 0 && { detail: join(second) }) };
+}
+
+/** The one or two lines of the headline; none for files without a cause. */
+export function listHeadlineLines(explained: FirstLineInput): string[] {
+	const headline = splitHeadline(explained);
+	return [headline?.sentence, headline?.detail].filter(line => line !== undefined);
+}
+
+/** Both lines as one, for a log, a notification or JSON. */
+export function headlineOf(explained: FirstLineInput): string | undefined {
+	return joinSentences(listHeadlineLines(explained)) || undefined;
+}
+
+function listSentences(explained: FirstLineInput): Sentence[] | undefined {
 	const line = decideFirstLine(explained);
 	const sentences = explained.saved
 		? [
-				...(line.cause ? [causeSentence(line.cause)] : []),
-				...describeSavedState(explained.saved, explained),
+				...(line.cause ? [fault(causeSentence(line.cause))] : []),
+				...describeSavedState(explained.saved, explained).map(each => (line.cause ? detail(each.text) : each)),
 				...(line.cause ? [] : describeGap(line)),
 			]
 		: line.cause
@@ -40,45 +69,56 @@ export function listHeadlineSentences(explained: FirstLineInput): string[] | und
 	}
 	sentences.push(...describeAlreadyDown(explained));
 	if (line.otherOutages > 0) {
-		const count = line.otherOutages;
-		sentences.push(count === 1 ? t('There is 1 more cause.') : t('There are {0} more causes.', count));
+		sentences.push(fault(t('There {0|is|are} {0} more {0|cause|causes}.', line.otherOutages)));
 	}
 	if (explained.isDataUncompared && !isFailing(line.status)) {
-		sentences.push(describeUncompared());
+		sentences.push(detail(describeUncompared()));
 	}
 	if (line.notReady.length > 0) {
-		sentences.push(t('Not ready: {0}.', namesOf(line.notReady)));
+		sentences.push(fault(t('Not ready: {0}.', namesOf(line.notReady))));
 	}
 	const { openError } = explained;
 	if (line.problem && !(openError !== undefined && line.problem.check.startsWith('log/'))) {
 		const problem = briefProblem(line.problem, explained.members ?? []);
-		const sentence = line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem);
+		const text = line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem);
+		// A message can end with a quoted error.
+		const sentence = fault(/[.。)）]$/.test(text) ? text : t('{0}.', text));
 		if (beginsWithProblem(line)) {
-			// A message can end with a quoted error.
-			sentences.unshift(/[.。)）]$/.test(sentence) ? sentence : t('{0}.', sentence));
+			sentences.unshift(sentence);
 		} else {
 			sentences.push(sentence);
 		}
 	}
 	if (openError !== undefined) {
-		sentences.push(openError);
+		sentences.push(fault(openError));
 	}
 	const ongoing = explained.anomalies?.items.filter(({ isUndated }) => !isUndated) ?? [];
 	if (ongoing.length > 0 && !line.cause && openError === undefined) {
-		const programs = namesOf(ongoing.flatMap(({ component }) => component ?? []));
-		sentences.push(t('Errors go on in the log of {0}, and Quorum cannot explain them.', programs));
+		const programs = [...new Set(ongoing.flatMap(({ component }) => component ?? []))];
+		sentences.push(
+			fault(
+				programs.length === 1
+					? t('{0} keeps logging unrecognized errors.', namesOf(programs))
+					: t('{0} keep logging unrecognized errors.', namesOf(programs)),
+			),
+		);
 	}
 	return sentences;
 }
 
-/** What fails comes before what works. Without a cause or an outage, only an error says what fails. */
+/** Without a cause or an outage, an error says best what fails. */
 function beginsWithProblem({ problem, cause, status, gap }: FirstLine): boolean {
 	return problem?.severity === 'error' && !cause && !isFailing(status) && gap === undefined;
 }
 
 /** The first line for any source, also for a text that has no known cause. */
 export function summarize(report: Report, explained: Explained): string | undefined {
-	return report.isUnexplained && !report.saved ? nothingFound(report) : headlineOf(explained);
+	return joinSentences(listSummaryLines(report, explained)) || undefined;
+}
+
+/** The same for a terminal, where what still works has a line of its own. */
+export function listSummaryLines(report: Report, explained: Explained): string[] {
+	return report.isUnexplained && !report.saved ? [nothingFound(report)] : listHeadlineLines(explained);
 }
 
 /** The first line for many files without a cause, whose findings can begin far below. */
@@ -89,29 +129,31 @@ export function summarizeFindings(report: Report): string {
 	return hasFinding(report, 'error') ? t('No known cause.') : t('No errors found.');
 }
 
-function describeGap({ gap }: FirstLine): string[] {
+function describeGap({ gap }: FirstLine): Sentence[] {
 	if (gap === undefined) {
 		return [];
 	}
 	return [
-		gap === 'crashed' ? t('The result is incomplete because of a bug in Quorum.') : t('Some files were not read.'),
+		fault(
+			gap === 'crashed' ? t('The result is incomplete because of a bug in Quorum.') : t('Some files were not read.'),
+		),
 	];
 }
 
-function describeWithoutCause(line: FirstLine, explained: FirstLineInput): string[] {
+function describeWithoutCause(line: FirstLine, explained: FirstLineInput): Sentence[] {
 	const { status, gap } = line;
 	if (gap !== undefined) {
 		return [...describeGap(line), ...describeStatus(status, explained)];
 	}
 	const { hostSummary } = explained;
-	const unreadSources = explained.unreadSources?.map(({ sentence }) => sentence) ?? [];
+	const unreadSources = explained.unreadSources?.map(({ sentence }) => fault(sentence)) ?? [];
 	if (hostSummary === undefined && unreadSources.length === 0) {
 		return describeState(status, explained);
 	}
 	const state = [...describeStatus(status, explained), ...describeShortfalls(status, explained)];
 	return [
 		...(isFailing(status) ? [...state, ...unreadSources] : [...unreadSources, ...state]),
-		...(hostSummary === undefined ? [] : [hostSummary]),
+		...(hostSummary === undefined ? [] : [fault(hostSummary)]),
 	];
 }
 
@@ -122,30 +164,24 @@ function describeUncompared(): string {
 	});
 }
 
-function describeCause(cause: ExplainedCause, { status, blocker }: FirstLine, explained: FirstLineInput): string[] {
+function describeCause(cause: ExplainedCause, { status, blocker }: FirstLine, explained: FirstLineInput): Sentence[] {
+	const own = fault(causeSentence(cause));
 	if (status === 'partly-read') {
 		// The cause is often also the reason, so the errors would only distract from it.
 		const unread = namesOf(explained.unreadSources?.flatMap(({ names }) => names) ?? []);
-		return [causeSentence(cause), ...describeStateBeside(cause, status, explained), t('Could not read {0}.', unread)];
+		return [own, ...describeStateBeside(cause, status, explained), detail(t('Could not read {0}.', unread))];
 	}
 	if (cause.effect !== undefined || status === 'not-queried') {
-		const state = describeStateBeside(cause, status, explained);
-		// What fails comes before what still works.
-		const isStateFirst = isFailing(status) && describeStatus(status, explained).join() === state.join();
-		return isStateFirst ? [...state, causeSentence(cause)] : [causeSentence(cause), ...state];
+		// An outage of the whole cluster comes before the cause.
+		return [...describeStateBeside(cause, status, explained), own];
 	}
 	if (status !== 'unknown') {
 		return describeStateWithCause(cause, status, explained);
 	}
 	const state = blocker
-		? [t('The cluster could not be checked because {0}.', blocker.because)]
+		? [fault(t('The cluster could not be checked because {0}.', blocker.because))]
 		: describeState(status, explained);
-	return blocker === cause ? state : [...state, t('Note: {0}.', cause.because)];
-}
-
-/** A cause as a sentence of its own. */
-function causeSentence({ effect, because }: Pick<ExplainedCause, 'effect' | 'because'>): string {
-	return effect === undefined ? t('Cause: {0}.', because) : t('{0} because {1}.', effect, because);
+	return blocker === cause ? state : [...state, fault(t('Also, {0}.', cause.because))];
 }
 
 /** The sentences below the title of a cause. The headline has the first of them for the main cause. */
@@ -169,7 +205,7 @@ export function urgencyOf(cause: JudgedCause, cluster: ClusterStates): string {
 
 /** Undefined for a cause that an earlier release stored. */
 export function describeCertainty({ certainty }: ExplainedCause): string | undefined {
-	return certainty && { proved: t('proved'), likely: t('most likely'), open: t('reason not known') }[certainty];
+	return certainty && { proved: t('confirmed'), likely: t('most likely'), open: t('reason unknown') }[certainty];
 }
 
 /** The end of the title of a cause. */

@@ -3,7 +3,7 @@ import type { Explained } from '../engine/explain.ts';
 import { findingsOf, type Report } from '../engine/report.ts';
 import { decideVerdict, type HealthLevel } from '../engine/verdict.ts';
 import { listGrades } from './grade.ts';
-import { listHeadlineSentences } from './headline.ts';
+import { splitHeadline, type Headline } from './headline.ts';
 import { describeIdleness } from './state-words.ts';
 
 export type { HealthLevel };
@@ -15,33 +15,44 @@ export interface Health {
 	readonly alertLevel: HealthLevel;
 	/** A few words for a row or the status bar, such as "3/3 healthy". */
 	readonly short: string;
+	/** What fails. If nothing does, the state of the cluster. */
 	readonly sentence: string;
-	/** For a tooltip: without what comes and goes in a healthy cluster, because each redraw of a row can lose a click. */
+	/** The second line: what still works. */
+	readonly detail?: string;
+	/** For a tooltip: both lines, without what comes and goes in a healthy cluster, because each redraw of a row can lose a click. */
 	readonly steadySentence: string;
 }
 
 export function healthOf(report: Report): Health {
 	const { explained, level } = decideVerdict(report);
-	const sentences = listHeadlineSentences(explained) ?? [t('The state of the cluster is not known.')];
-	const passing = explained.state ? describeIdleness(explained.state) : [];
+	const headline = splitHeadline(explained) ?? describeWithoutState(report);
+	const [passing] = explained.state ? describeIdleness(explained.state) : [];
+	const whole = [headline.sentence, headline.detail ?? []].flat().join(' ');
 	const isUrgent = listGrades(report).some(({ severity }) => severity === 'error');
 	return {
 		level,
 		alertLevel: level === 'warning' && isUrgent ? 'error' : level,
 		short: shortOf(explained, report, level),
-		sentence: sentences.join(' '),
-		steadySentence: sentences.filter(each => !passing.includes(each)).join(' '),
+		...headline,
+		steadySentence: passing === undefined ? whole : whole.replace(` ${passing}`, ''),
 	};
+}
+
+/** A backup or a file has findings, but shows no running cluster. */
+function describeWithoutState(report: Report): Headline {
+	const unknown = t('The state of the cluster is not known.');
+	const problem = findingsOf(report).find(({ severity }) => severity !== 'info');
+	return problem ? { sentence: t('{0}.', problem.title), detail: unknown } : { sentence: unknown };
 }
 
 function shortOf({ state, kubernetes }: Explained, report: Report, level: HealthLevel): string {
 	const { members } = report;
 	const responding = members.filter(({ reachable }) => reachable).length;
 	if (findingsOf(report).some(({ check }) => check === 'etcd/quorum-lost')) {
-		return t('no quorum, {0}/{1} respond', responding, members.length);
+		return t('no quorum, {0}/{1} responding', responding, members.length);
 	}
 	if (state?.reads === 'fail' && responding > 0) {
-		return t('reads fail, {0}/{1} respond', responding, members.length);
+		return t('reads fail, {0}/{1} responding', responding, members.length);
 	}
 	if (kubernetes?.alreadyDown) {
 		return t('quorum probably lost');
@@ -51,7 +62,7 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 	}
 	if (kubernetes?.isReady === false) {
 		const isSilent = report.causes?.some(({ cause }) => cause === 'kubernetes/api-server-silent');
-		return isSilent ? t('API server does not respond') : t('API server not ready');
+		return isSilent ? t('API server is not responding') : t('API server not ready');
 	}
 	if (report.unreadSources && state?.writes !== 'fail') {
 		return t('partly read');
@@ -60,7 +71,7 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 		const { writes, healthy, notQueried } = state;
 		if (writes === 'fail') {
 			return responding < members.length
-				? t('writes fail, {0}/{1} respond', responding, members.length)
+				? t('writes fail, {0}/{1} responding', responding, members.length)
 				: t('writes fail');
 		}
 		return notQueried === undefined
@@ -77,7 +88,7 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 		return etcdPods ? t('{0}/{1} etcd pods ready', etcdPods.ready, etcdPods.all) : t('API server ready');
 	}
 	if (members.length > 0) {
-		return responding === 0 ? t('no member responds') : t('{0}/{1} respond', responding, members.length);
+		return responding === 0 ? t('no member is responding') : t('{0}/{1} responding', responding, members.length);
 	}
 	return level === 'error' ? t('no response') : t('state unknown');
 }

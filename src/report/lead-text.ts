@@ -10,7 +10,7 @@ import { formatLocation, wrapped } from './text-lines.ts';
 export const maxLeadItems = 3;
 
 export function leadsTitle(): string {
-	return t('Leads (seen, but not proven to be the cause)');
+	return t('Leads (not confirmed as the cause)');
 }
 
 export function leadTitle({ kind }: Lead): string {
@@ -49,13 +49,13 @@ export function leadLines(report: Report, details = false): string[] {
 }
 
 export function changesTitle(): string {
-	return t('What changed (not proven to be the cause)');
+	return t('What changed (not confirmed as the cause)');
 }
 
 /** `command` offers to put one of the changes back. */
 export function changeLines(report: Report, details = false, command?: string): string[] {
 	const { changed } = splitLeads(report);
-	const offer = command === undefined ? [] : [`  ${t('To try putting a change back, run: {0}', command)}`];
+	const offer = command === undefined ? [] : [`  ${t('To try reverting a change, run: {0}', command)}`];
 	return changed ? [changesTitle(), ...itemLines(changed, details), ...offer] : [];
 }
 
@@ -89,7 +89,7 @@ function listInMarkdown({ items, total }: Lead): string[] {
 }
 
 export function anomaliesTitle(): string {
-	return t('Errors that Quorum cannot explain');
+	return t('Unrecognized errors');
 }
 
 const maxAnomalyLength = 280;

@@ -31,6 +31,11 @@ export function summarizeLint(report: Report): string {
 	if (findings.length === 0) {
 		return nothingFound(report);
 	}
-	const counts = t('Errors: {0}, warnings: {1}, info: {2}.', count('error'), count('warning'), count('info'));
+	const counts = t(
+		'{0} {0|error|errors}, {1} {1|warning|warnings}, {2} info.',
+		count('error'),
+		count('warning'),
+		count('info'),
+	);
 	return report.uncheckedFiles ? `${counts} ${filesUnchecked(report.uncheckedFiles.length)}` : counts;
 }

@@ -1,5 +1,5 @@
-import { formatDuration } from '../base/duration.ts';
 import { t } from '../base/localize.ts';
+import { formatRoughly } from '../base/rough-duration.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { roleWord, sizeOf } from './report-words.ts';
 
@@ -12,9 +12,9 @@ export interface LiveMember extends MemberSummary {
 }
 
 export interface Lapse {
-	/** "no answer for 2 s", in place of the role. */
+	/** "no answer for 2 sec", in place of the role. */
 	readonly silence: string | undefined;
-	/** "12 s ago: leader, 3.6.16, 2 MiB of 2 GiB", in place of version and size. */
+	/** "12 sec ago: leader, 3.6.16, 2 MiB of 2 GiB", in place of version and size. */
 	readonly last: string | undefined;
 }
 
@@ -27,7 +27,7 @@ export function describeLapse(
 	// It can have responded since the cluster was last asked.
 	const silentMs = silentSince === undefined ? undefined : (seen.isLive ? now : (seen.at ?? now)) - silentSince;
 	return {
-		silence: silentMs === undefined ? undefined : t('no answer for {0}', formatRoughly(silentMs)),
+		silence: silentMs === undefined ? undefined : t('no response for {0}', formatRoughly(silentMs)),
 		last: last && t('{0} ago: {1}', formatRoughly(now - last.at), listValues(last).join(', ')),
 	};
 }
@@ -43,10 +43,4 @@ export function describeLapseBriefly({ last, silentSince }: LiveMember): Lapse {
 function listValues(member: MemberSummary): string[] {
 	const { version, dbSizeBytes } = member;
 	return [roleWord(member), ...(version ? [version] : []), ...(dbSizeBytes === undefined ? [] : [sizeOf(member)])];
-}
-
-/** In whole units, so that a row changes at most once a second, and soon only once a minute. */
-function formatRoughly(ms: number): string {
-	const unit = [86_400_000, 3_600_000].find(each => ms >= 2 * each) ?? (ms >= 60_000 ? 60_000 : 1000);
-	return formatDuration(Math.max(1, Math.floor(ms / unit)) * unit);
 }

@@ -4,7 +4,7 @@ import { explain, type Explained, type ExplainedCause } from '../engine/explain.
 import { severities, type Finding, type Subject, type Verdict } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { t } from '../base/localize.ts';
-import { headlineOf, markCertainty, sentencesOf, urgencyOf } from './headline.ts';
+import { splitHeadline, markCertainty, sentencesOf, urgencyOf } from './headline.ts';
 import { anomaliesInMarkdown, leadsInMarkdown } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { code, documentOf, literal, table } from './markdown-text.ts';
@@ -19,11 +19,12 @@ import { stepsInMarkdown } from './markdown-steps.ts';
 export function toMarkdown({ report, checks }: ReportedRun, quorum: string): string {
 	const titleOf = (id: string) => t(checks.find(check => check.id === id)?.title ?? id);
 	const explained = explain(report);
-	const headline = headlineOf(explained);
+	const headline = splitHeadline(explained);
 	return documentOf([
 		[`# ${t('etcd cluster {0}', nameOf(report))}`],
 		[t('Created at {0} by Quorum {1}.', new Date(report.takenAt).toISOString(), literal(quorum))],
-		[headline === undefined ? '' : `**${literal(headline)}**`],
+		[headline === undefined ? '' : `**${literal(headline.sentence)}**`],
+		headline?.detail === undefined ? [] : [literal(headline.detail)],
 		report.notes.map(note => `> ⚠ ${literal(note)}`),
 		...causeSections(explained),
 		...leadsInMarkdown(report),
@@ -91,7 +92,7 @@ function severityCounts(report: Report): string[] {
 	return lines.filter(([, count]) => count > 0).map(([severity, count]) => `- ${groupTitle(severity)}: ${count}`);
 }
 
-function membersTable(members: readonly MemberSummary[]): string[] {
+export function membersTable(members: readonly MemberSummary[]): string[] {
 	if (members.length === 0) {
 		return [t('No member information available.')];
 	}

@@ -30,11 +30,11 @@ function describeWithoutCount(report: QuietReport): string | undefined {
 			: t('Quorum does not know the cause. {0}', report.openError);
 	}
 	if (report.saved?.notReady.length) {
-		return t('Not ready, for no known cause: {0}.', namesOf(report.saved.notReady));
+		return t('Not ready, cause unknown: {0}.', namesOf(report.saved.notReady));
 	}
 	const showsState = report.saved && (report.saved.nodes ?? report.saved.pods ?? report.state?.reads === 'work');
 	if (showsState && !isNothingKnown(report)) {
-		return t('What Quorum can judge shows no fault.');
+		return t('No fault found in what Quorum could check.');
 	}
 	if (report.verdicts.length === 0) {
 		return t('No checks ran.');
@@ -48,14 +48,14 @@ function describeWithoutCount(report: QuietReport): string | undefined {
 function describeWithCount(report: QuietReport): string {
 	const unknown = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
 	if (isMostlyUnknown(report)) {
-		return t('Too little is known: {0} checks could not run.', unknown);
+		return t('Too little is known: {0} {0|check|checks} could not run.', unknown);
 	}
 	if (unknown > 0 && 2 * countBeyondAccess(report) > unknown) {
-		return t('No problems found with this access. {0} checks could not run.', unknown);
+		return t('No problems found with this access. {0} {0|check|checks} could not run.', unknown);
 	}
-	return unknown === 0 ? t('No problems found.') : t('No problems found. {0} checks could not run.', unknown);
+	return unknown === 0 ? t('No problems found.') : t('No problems found. {0} {0|check|checks} could not run.', unknown);
 }
 
 export function filesUnchecked(count: number): string {
-	return count === 1 ? t('Could not check 1 file.') : t('Could not check {0} files.', count);
+	return t('Could not check {0} {0|file|files}.', count);
 }

@@ -40,5 +40,5 @@ export function briefProblem(group: ProblemGroup, members: readonly MemberSummar
 	if (message.length > longestInHeadline || message.includes('\n')) {
 		return t('{0}.', titleOf(group));
 	}
-	return others.length === 0 ? message : t('{0} ({1} more of this kind)', message, others.length);
+	return others.length === 0 ? message : t('{0} ({1} more like this)', message, others.length);
 }

@@ -7,35 +7,44 @@ import type { ClusterStates } from '../engine/urgency.ts';
 import { quorumOf } from '../model/agreement.ts';
 import type { ClusterState, KubernetesState } from '../model/cause.ts';
 import type { Finding } from '../model/finding.ts';
+import { capitalize, detail, fault, type Sentence } from './sentence.ts';
+import { subjectName } from './subject.ts';
+
+/** A cause as a sentence of its own. */
+export function causeSentence({ effect, because, findings }: ExplainedCause): string {
+	const names = findings.map(({ subject }) => subjectName(subject));
+	return effect === undefined ? t('{0}.', capitalize(because, names)) : t('{0} because {1}.', effect, because);
+}
 
 /** Whether the cluster works, without numbers. Empty if that is not known. */
-export function describeStatus(status: ClusterStatus, { state }: ClusterStates): string[] {
+export function describeStatus(status: ClusterStatus, { state }: ClusterStates): Sentence[] {
 	switch (status) {
 		case 'reads-fail':
-			return [t('Reads and writes fail.')];
+			return [fault(t('Reads and writes fail.'))];
 		case 'writes-fail':
 			return [
-				state?.reads === 'work'
-					? t('Reads work, but writes fail.')
-					: t('Writes fail. It is not known whether reads work.'),
+				fault(t('Writes fail.')),
+				detail(state?.reads === 'work' ? t('Reads still work.') : t('It is not known whether reads work.')),
 			];
 		case 'api-server-silent':
-			return [t('The API server does not respond.')];
+			return [fault(t('The API server is not responding.'))];
 		case 'api-server-not-ready':
-			return [
-				state?.reads === 'work'
-					? t('etcd works, but the API server is not ready.')
-					: t('The API server responds, but is not ready.'),
-			];
+			return [fault(t('The API server is not ready.')), ...(state?.reads === 'work' ? [detail(t('etcd is up.'))] : [])];
 		case 'works':
-			return [t('etcd works.')];
+			return [detail(t('etcd is up.'))];
 		case 'api-server-works':
-			return [t('The API server works.')];
+			return [detail(t('The API server is up.'))];
 		case 'partly-read':
 			return [
-				state?.reads === 'work'
-					? t('etcd serves reads: {0} of {1} members are healthy.', state.healthy, state.members)
-					: t('The API server responds.'),
+				detail(
+					state?.reads === 'work'
+						? t(
+								'etcd is serving reads: {0} of {1} {1|member|members} {0|is|are} healthy.',
+								state.healthy,
+								state.members,
+							)
+						: t('The API server is responding.'),
+				),
 			];
 		case 'unknown':
 		case 'not-queried':
@@ -44,41 +53,44 @@ export function describeStatus(status: ClusterStatus, { state }: ClusterStates):
 }
 
 /** What a watched cluster showed before its API server lost etcd. */
-export function describeAlreadyDown({ kubernetes }: ClusterStates): string[] {
+export function describeAlreadyDown({ kubernetes }: ClusterStates): Sentence[] {
 	const names = kubernetes?.alreadyDown ?? [];
 	if (names.length === 0) {
 		return [];
 	}
 	return [
-		names.length === 1
-			? t('{0} was already down; quorum is probably lost.', namesOf(names))
-			: t('{0} were already down; quorum is probably lost.', namesOf(names)),
+		fault(
+			names.length === 1
+				? t('{0} was already down; quorum is probably lost.', namesOf(names))
+				: t('{0} were already down; quorum is probably lost.', namesOf(names)),
+		),
 	];
 }
 
 /** The state with its numbers, for a report without a cause. */
-export function describeState(status: ClusterStatus, cluster: ClusterStates): string[] {
+export function describeState(status: ClusterStatus, cluster: ClusterStates): Sentence[] {
 	const { state, kubernetes } = cluster;
 	if (status === 'unknown') {
-		return [t('It is not known whether reads and writes work.')];
+		return [fault(t('It is not known whether reads and writes work.'))];
 	}
 	if (status === 'reads-fail' && state) {
-		return [t('Reads and writes fail: {0} of {1} members are healthy.', state.healthy, state.members)];
+		const { healthy, members } = state;
+		return [fault(t('Reads and writes fail: {0} of {1} {1|member|members} {0|is|are} healthy.', healthy, members))];
 	}
 	if (status === 'works' && state) {
 		return [...describeMembers(state), ...describeWorkloads(kubernetes)];
 	}
 	return status === 'api-server-works' && kubernetes
-		? [describeApiServer(kubernetes), ...describeWorkloads(kubernetes)]
+		? [detail(describeApiServer(kubernetes)), ...describeWorkloads(kubernetes)]
 		: describeStatus(status, cluster);
 }
 
 /** What `describeState` would warn about, for a first line that must not say that the cluster works. */
-export function describeShortfalls(status: ClusterStatus, { state, kubernetes }: ClusterStates): string[] {
+export function describeShortfalls(status: ClusterStatus, { state, kubernetes }: ClusterStates): Sentence[] {
 	const responds = status === 'works' || status === 'api-server-works' || status === 'partly-read';
 	const isAtLimit = responds && state?.reads === 'work' && hasLostSpareVotes(state);
 	return [
-		...(isAtLimit ? [t('One more failure loses quorum.')] : []),
+		...(isAtLimit ? [fault(t('One more failure loses quorum.'))] : []),
 		...(responds ? describeWorkloads(kubernetes) : []),
 	];
 }
@@ -87,59 +99,77 @@ function hasLostSpareVotes(state: ClusterState | undefined): boolean {
 	return state?.tolerates === 0 && state.healthy < state.members;
 }
 
-function describeMembers(state: ClusterState): string[] {
-	const { healthy, members, notQueried, tolerates } = state;
-	return [
-		notQueried === undefined
-			? t('The cluster works: {0} of {1} members are healthy.', healthy, members)
-			: t('The cluster works: {0} of {1} members are healthy, {2} not queried.', healthy, members, notQueried),
-		...(tolerates === undefined ? [] : [describeTolerance(tolerates, healthy < members)]),
-		...describeIdleness(state),
-	];
+function describeMembers(state: ClusterState): Sentence[] {
+	return [detail(countHealthy(state)), ...describeTolerance(state), ...describeIdleness(state).map(detail)];
+}
+
+function countHealthy({ healthy, members, notQueried }: ClusterState): string {
+	if (notQueried !== undefined) {
+		return t(
+			'The cluster is up: {0} of {1} members {0|is|are} healthy, {2} not queried.',
+			healthy,
+			members,
+			notQueried,
+		);
+	}
+	return healthy === 1 && members === 1
+		? t('The cluster is up: its only etcd member is healthy.')
+		: t('The cluster is up: {0} of {1} {1|member|members} {0|is|are} healthy.', healthy, members);
 }
 
 export function describeIdleness({ writes, windowMs }: ClusterState): string[] {
-	return writes === 'none' ? [t('No client wrote in the last {0}.', formatDuration(windowMs))] : [];
+	return writes === 'none' ? [t('No writes in the last {0}.', formatDuration(windowMs))] : [];
 }
 
-function describeTolerance(failures: number, hasFailed: boolean): string {
-	switch (failures) {
-		case 0:
-			return hasFailed ? t('One more failure loses quorum.') : t('It tolerates no failure.');
-		case 1:
-			return t('It tolerates 1 failure.');
-		default:
-			return t('It tolerates {0} failures.', failures);
+function describeTolerance(state: ClusterState): Sentence[] {
+	const { tolerates, members } = state;
+	if (tolerates === undefined) {
+		return [];
 	}
+	if (hasLostSpareVotes(state)) {
+		return [fault(t('One more failure loses quorum.'))];
+	}
+	if (tolerates > 0) {
+		return [detail(t('It tolerates {0} {0|failure|failures}.', tolerates))];
+	}
+	return [
+		detail(members === 1 ? t('With one member, etcd has no redundancy.') : t('If one voter fails, etcd loses quorum.')),
+	];
 }
 
 function describeApiServer({ nodes, readyNodes, etcdPods }: KubernetesState): string {
 	if (etcdPods) {
-		return t('The API server works, but {0} of {1} etcd pods are ready.', etcdPods.ready, etcdPods.all);
+		const { ready, all } = etcdPods;
+		return t('The API server is up, but only {0} of {1} etcd {1|pod|pods} {0|is|are} ready.', ready, all);
+	}
+	if (nodes === 1 && readyNodes === 1) {
+		return t('The API server is up, and its only node is ready.');
 	}
 	return nodes === undefined || readyNodes === undefined
-		? t('The API server works.')
-		: t('The API server works, {0} of {1} nodes are ready.', readyNodes, nodes);
+		? t('The API server is up.')
+		: t('The API server is up, and {0} of {1} {1|node|nodes} {0|is|are} ready.', readyNodes, nodes);
 }
 
 /** No check may know why, or they may be starting. The cluster must not sound healthy either way. */
-function describeWorkloads(kubernetes: KubernetesState | undefined): string[] {
+function describeWorkloads(kubernetes: KubernetesState | undefined): Sentence[] {
 	const count = kubernetes?.unreadyWorkloads;
-	if (count === undefined) {
-		return [];
-	}
-	return [count === 1 ? t('1 workload has no ready pod.') : t('{0} workloads have no ready pod.', count)];
+	return count === undefined ? [] : [fault(t('{0} {0|workload has|workloads have} no ready pod.', count))];
 }
 
 /** The state and its reason, for a cause that does not say itself what fails. */
-export function describeStateWithCause(cause: ExplainedCause, status: ClusterStatus, cluster: ClusterStates): string[] {
+export function describeStateWithCause(
+	cause: ExplainedCause,
+	status: ClusterStatus,
+	cluster: ClusterStates,
+): Sentence[] {
 	const { because, impact } = cause;
 	const { state } = cluster;
+	const alone = fault(causeSentence(cause));
 	if (status === 'reads-fail') {
-		return [t('Reads and writes fail because {0}.', because)];
+		return [fault(t('Reads and writes fail because {0}.', because))];
 	}
 	if (status === 'writes-fail') {
-		return [t('Writes fail because {0}.', because)];
+		return [fault(t('Writes fail because {0}.', because))];
 	}
 	if (status === 'api-server-silent') {
 		return describeStatus(status, cluster);
@@ -149,33 +179,28 @@ export function describeStateWithCause(cause: ExplainedCause, status: ClusterSta
 			const { ready = 0, all = 0 } = cluster.kubernetes?.etcdPods ?? {};
 			const isAtLimit =
 				impact === 'redundancy' && (cause.layer ?? 'etcd') === 'etcd' && ready < all && ready === quorumOf(all);
-			return [
-				t('The API server works, but {0}.', because),
-				...(isAtLimit ? [t('With {0} of {1} etcd pods ready, one more failure can lose quorum.', ready, all)] : []),
-			];
+			const risk = t('With {0} of {1} etcd pods ready, one more failure can lose quorum.', ready, all);
+			return [alone, ...describeStatus(status, cluster), ...(isAtLimit ? [detail(risk)] : [])];
 		}
 		return impact === 'outage'
-			? [t('The API server responds, but is not ready because {0}.', because)]
-			: [...describeStatus(status, cluster), t('Note: {0}.', because)];
+			? [fault(t('The API server is not ready because {0}.', because))]
+			: [...describeStatus(status, cluster), fault(t('Also, {0}.', because))];
 	}
 	if (impact === 'api-server') {
-		return [t('etcd works, but the API server does not because {0}.', because)];
+		return [fault(t('The API server is not working because {0}.', because)), detail(t('etcd is up.'))];
 	}
-	const isAtLimit = impact === 'redundancy' && state.tolerates === 0;
-	const isReason = isAtLimit && cause.findings.some(isAboutEtcd);
-	const apart = isAtLimit && !isReason && hasLostSpareVotes(state) ? [t('One more failure loses quorum.')] : [];
+	const isAtLimit =
+		impact === 'redundancy' && state.tolerates === 0 && (cause.findings.some(isAboutEtcd) || hasLostSpareVotes(state));
 	if (status === 'works') {
 		return [
-			isReason
-				? t('The cluster works, but one more failure loses quorum because {0}.', because)
-				: t('The cluster works, but {0}.', because),
-			...apart,
+			alone,
+			detail(isAtLimit ? t('The cluster is up, but one more failure loses quorum.') : t('The cluster is up.')),
 		];
 	}
 	return [
 		...describeStatus(status, cluster),
-		isReason ? t('One more failure loses quorum because {0}.', because) : t('Note: {0}.', because),
-		...apart,
+		fault(t('Also, {0}.', because)),
+		...(isAtLimit ? [detail(t('One more failure loses quorum.'))] : []),
 	];
 }
 
@@ -188,11 +213,12 @@ function isAboutEtcd({ check, subject }: Finding): boolean {
 const withoutData = ['host/data-new', 'host/data-not-mounted'];
 
 /** What still works, beside the sentence of a cause that says what fails: on a host, in a workload, or for some clients. */
-export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus, cluster: ClusterStates): string[] {
+export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus, cluster: ClusterStates): Sentence[] {
 	const { state, kubernetes } = cluster;
 	const { impact, layer } = cause;
 	const isAtLimit = hasLostSpareVotes(state);
-	const ofEtcd = isAtLimit ? t('etcd works, but one more failure loses quorum.') : t('etcd works.');
+	const ofEtcd = detail(isAtLimit ? t('etcd is up, but one more failure loses quorum.') : t('etcd is up.'));
+	const stillServes = detail(t('The cluster is still serving requests.'));
 	switch (status) {
 		case 'works':
 		case 'api-server-works':
@@ -201,7 +227,7 @@ export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus
 			}
 			// The cause says what is wrong with writes.
 			if (impact === 'writes' && layer === undefined && status === 'works') {
-				return [t('Reads succeed.')];
+				return [detail(t('Reads still work.'))];
 			}
 			if (kubernetes === undefined) {
 				return [ofEtcd];
@@ -212,18 +238,12 @@ export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus
 				impact !== 'writes' &&
 				(isAtLimit || layer !== 'api-server')
 			) {
-				return [
-					isAtLimit
-						? t('The cluster works, but one more failure loses quorum.')
-						: t('The cluster still serves requests.'),
-				];
+				return [isAtLimit ? detail(t('The cluster is up, but one more failure loses quorum.')) : stillServes];
 			}
 			if (impact === 'writes' && layer === undefined && status === 'api-server-works') {
 				return [];
 			}
-			return impact === 'api-server' || layer === 'api-server'
-				? [t('The cluster still serves requests.')]
-				: [t('The API server works.')];
+			return [impact === 'api-server' || layer === 'api-server' ? stillServes : detail(t('The API server is up.'))];
 		case 'api-server-silent':
 		case 'api-server-not-ready':
 			if (impact !== 'outage' && impact !== 'api-server') {
@@ -235,10 +255,14 @@ export function describeStateBeside(cause: ExplainedCause, status: ClusterStatus
 			if (state?.reads !== 'work' || withoutData.includes(cause.cause)) {
 				return [];
 			}
-			return [isAtLimit ? t('etcd serves reads, but one more failure loses quorum.') : t('etcd serves reads.')];
+			return [
+				detail(
+					isAtLimit ? t('etcd is serving reads, but one more failure loses quorum.') : t('etcd is serving reads.'),
+				),
+			];
 		case 'unknown':
 			// A cause without a layer is about the connection to etcd, and says what could not be checked.
-			return layer === undefined ? [] : [t('It is not known whether the cluster works.')];
+			return layer === undefined ? [] : [detail(t('Quorum cannot tell whether the cluster is up.'))];
 		case 'reads-fail':
 		case 'writes-fail':
 		case 'not-queried':

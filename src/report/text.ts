@@ -1,15 +1,15 @@
 import { isOfApplications } from '../engine/applications.ts';
 import type { CheckVerdict, Report } from '../engine/diagnose.ts';
 import { explain, mainCauseOf, type Explained, type ProblemGroup } from '../engine/explain.ts';
-import { isNothingKnown } from '../engine/report.ts';
+import { findingsOf, isNothingKnown } from '../engine/report.ts';
 import { canWait } from '../engine/urgency.ts';
-import type { Finding } from '../model/finding.ts';
+import { findingKey, type Finding } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
 import { textTable } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
-import { headlineOf, summarize, summarizeFindings } from './headline.ts';
+import { listHeadlineLines, listSummaryLines, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
 import { anomalyLines, changeLines, leadLines, maxLeadItems, splitLeads, withoutQuotedLeads } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
@@ -48,9 +48,14 @@ export function toText(report: Report, options: TextOptions = {}): string {
 	if (!options.details && !report.crashed && explained.hostSummary !== undefined && isNothingKnown(report)) {
 		return textOf([[explained.hostSummary], noteLines(report)]);
 	}
+	const headline = listHeadlineLines(explained);
+	if (options.shownEarly && !options.details && addsNothing(report, options.shownEarly)) {
+		const same = t('Sampling has ended, and found nothing beyond the preliminary report above.');
+		return textOf([headline, [same, changesInWords(report), summaryOf(report)].filter(line => line !== undefined)]);
+	}
 	const whole = textOf([
 		// Not wrapped, so that the first line has the whole cause.
-		[headlineOf(explained) ?? t('The state of the cluster is not known.')],
+		headline.length > 0 ? headline : [t('The state of the cluster is not known.')],
 		...judgement(report, explained, options),
 		...missingRole(report, options),
 		report.members.length > 0 ? [t('Members:'), ...memberTable(report.members)] : [],
@@ -61,6 +66,12 @@ export function toText(report: Report, options: TextOptions = {}): string {
 		].filter(line => line !== undefined),
 	]);
 	return needsShortening(whole, report, explained, options) ? toFaultText(report, explained, options) : whole;
+}
+
+function addsNothing(report: Report, preliminary: Report): boolean {
+	const describe = (each: Report): string =>
+		JSON.stringify([findingsOf(each).map(findingKey), each.causes ?? [], each.leads, each.anomalies, each.crashed]);
+	return describe(report) === describe(preliminary) && report.notes.every(note => preliminary.notes.includes(note));
 }
 
 /** A cause that can wait also comes before the rest, if the screen has no room for both. */
@@ -85,7 +96,7 @@ function toFaultText(report: Report, explained: Explained, options: TextOptions,
 	const hint = options.isBrief ? undefined : t('Use --details to show all checks.');
 	const print = (shown: Report, part: Partial<Explained>, rows: readonly MemberSummary[], isTight = false): string =>
 		textOf([
-			[summarize(report, explained) ?? ''],
+			listSummaryLines(report, explained),
 			...judgement(shown, { ...explained, ...part, unknown: 0 }, { ...options, isTight }),
 			...missingRole(report, options),
 			...savedLines(shown),
@@ -152,9 +163,7 @@ function withFirstLead(report: Report, explained: Explained, changes: number): R
 
 function countLeftOut({ risks }: Explained, shown: Partial<Explained>): string | undefined {
 	const count = risks.length - (shown.risks ?? risks).length;
-	return count === 0
-		? undefined
-		: t('Other warnings: {0}. Use --details to show them, and all evidence and steps.', count);
+	return count === 0 ? undefined : t('{0} more {0|warning|warnings}. Use --details to show everything.', count);
 }
 
 function savedLines(report: Report): string[][] {
@@ -168,7 +177,7 @@ function toSavedText(report: Report, explained: Explained, options: TextOptions)
 	}
 	const { details } = options;
 	const whole = textOf([
-		[headlineOf(explained) ?? ''],
+		listHeadlineLines(explained),
 		...judgement(report, details ? explained : { ...explained, unknown: 0 }, options),
 		...savedLines(report),
 		details && report.members.length > 0 ? [t('Members:'), ...memberTable(report.members)] : [],
@@ -177,10 +186,13 @@ function toSavedText(report: Report, explained: Explained, options: TextOptions)
 	return needsShortening(whole, report, explained, options) ? toFaultText(report, explained, options, []) : whole;
 }
 
-/** The causes of a report that is not complete yet. Its last note says so. */
+/** A report that is not complete yet, and has a note that says so. If it has causes, only they are certain. */
 export function toEarlyText(report: Report): string {
 	const explained = explain(report);
-	return textOf([[headlineOf(explained) ?? ''], ...causeSections(report, explained, {}), noteLines(report)]);
+	if (explained.causes.length === 0) {
+		return toText(report);
+	}
+	return textOf([listHeadlineLines(explained), ...causeSections(report, explained, {}), noteLines(report)]);
 }
 
 function noteLines({ notes }: Report): string[] {
@@ -213,9 +225,9 @@ export function toFindingsText(report: Report, { details = false, isBrief = fals
 		isBrief,
 		countsUnknown: !details && (report.isUnexplained === true || explained.unknown > maxUnknown),
 	};
-	const headline = summarize(report, explained) ?? (isBrief ? summarizeFindings(report) : undefined);
+	const headline = listSummaryLines(report, explained);
 	const whole = textOf([
-		headline === undefined ? [] : [headline],
+		headline.length === 0 && isBrief ? [summarizeFindings(report)] : headline,
 		...judgement(report, explained, options),
 		[options.details ? undefined : improvementsLine(explained, width), summaryOf(report)].filter(
 			line => line !== undefined,
@@ -265,9 +277,7 @@ function planOptionLines(
 }
 
 function unknownLine(count: number): string {
-	return count === 1
-		? t('1 check could not run. Use --details to show it.')
-		: t('{0} checks could not run. Use --details to list them.', count);
+	return t('{0} {0|check|checks} could not run. Use --details to {0|show it|list them}.', count);
 }
 
 function textOf(sections: readonly (readonly string[])[]): string {
@@ -291,7 +301,7 @@ function groupLines(groups: readonly ProblemGroup[], report: Report, { details }
 	const shown = rest > 1 ? groups.slice(0, maxProblems) : groups;
 	return [
 		...shown.flatMap(group => [...groupLine(group, report), ...remedyLines(group, report)]),
-		...(rest > 1 ? [t('{0} more problems. Use --details to list them.', rest)] : []),
+		...(rest > 1 ? [t('{0} more {0|problem|problems}. Use --details to list them.', rest)] : []),
 	];
 }
 
@@ -355,7 +365,9 @@ export function summaryOf(report: Report): string {
 	const count = (kind: CheckVerdict['verdict']['kind']) =>
 		report.verdicts.filter(each => each.verdict.kind === kind).length;
 	const counts = [count('failed'), count('passed'), count('notApplicable'), count('unknown')] as const;
-	return report.verdicts.length === 1
-		? t('1 check: {0} failed, {1} passed, {2} not applicable, {3} unknown.', ...counts)
-		: t('{0} checks: {1} failed, {2} passed, {3} not applicable, {4} unknown.', report.verdicts.length, ...counts);
+	return t(
+		'{0} {0|check|checks}: {1} failed, {2} passed, {3} not applicable, {4} unknown.',
+		report.verdicts.length,
+		...counts,
+	);
 }

@@ -132,7 +132,7 @@ describe('Cluster API with its real controllers', function () {
 			saveRecordings({ [fault.name]: recorded() });
 			const { stdout } = await quorum(['capi', 'describe', `default/${fault.name}`, '--kubeconfig', lab.kubeconfig]);
 			// Only a diagnosis also gives the state of the management cluster.
-			assert.match(`${stdout.split('\n')[0]} The API server works.`, fault.firstLine);
+			assert.match(`${stdout.split('\n')[0]} The API server is up.`, fault.firstLine);
 
 			await follow(fault, named);
 			await (fault.endsDeleted

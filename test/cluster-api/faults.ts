@@ -69,7 +69,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		breaks: patchWorkers('rollout', { infrastructureRef: { name: 'never' } }),
 		cause: 'cluster-api/object-not-ready',
 		firstLine:
-			/^This can be normal: The rollout of Cluster default\/rollout waits .* DevMachine rollout-md-\S+ is not ready: VMProvisioned: WaitingForStartupTimeout.* The API server works\./,
+			/^This can be normal: The rollout of Cluster default\/rollout waits .* DevMachine rollout-md-\S+ is not ready: VMProvisioned: WaitingForStartupTimeout.* The API server is up\./,
 		line: 'name: rollout',
 		step: /If the template is wrong/,
 		NAME: 'rollout',
@@ -79,7 +79,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		manifest: plainCluster('skew'),
 		breaks: patchWorkers('skew', { version: 'v1.36.0' }),
 		cause: 'cluster-api/worker-version',
-		firstLine: /skew-md has version v1\.36\.0, which is newer than v1\.35\.0 of the control plane/,
+		firstLine: /skew-md has version v1\.36\.0, which is newer than the control plane \(v1\.35\.0\)/,
 		line: 'version: v1.35.0',
 		step: /Give the workers the version/,
 	},
@@ -88,7 +88,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		manifest: plainCluster('paused'),
 		breaks: `${patch('cluster paused', { paused: true })}; kubectl wait md/paused-md --for=condition=Paused; kubectl scale md paused-md --replicas 2`,
 		cause: 'cluster-api/pause-holds-back',
-		firstLine: /^Cluster default\/paused does not apply changes because it is paused.* The API server works\./,
+		firstLine: /^Cluster default\/paused does not apply changes because it is paused.* The API server is up\./,
 		step: /resume it/,
 	},
 	{
@@ -140,7 +140,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		breaks: `${addFlag('capi-kubeadm-bootstrap', '--namespace=other')}; kubectl rollout status ${controller('capi-kubeadm-bootstrap')}; sleep 5; kubectl scale md unwatched-md --replicas 2`,
 		cause: 'cluster-api/object-not-ready',
 		firstLine:
-			/^Cluster \S+ waits for a worker because no controller has written a status for KubeadmConfig unwatched-md-.* The API server works\./,
+			/^Cluster \S+ waits for a worker because no controller has written a status for KubeadmConfig unwatched-md-.* The API server is up\./,
 		step: /undo the change/,
 	},
 	{
@@ -168,7 +168,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		breaks: `${addFinalizer('$(kubectl get devmachine -l pool=finalizer -o name)')}; kubectl delete cluster finalizer --wait=false`,
 		cause: 'cluster-api/deletion-waits',
 		firstLine:
-			/^Cluster \S+ is still being deleted because DevMachine finalizer-md-\S+ waits for its finalizers: ipam\.example\.com\/release.* The API server works\./,
+			/^Cluster \S+ is still being deleted because DevMachine finalizer-md-\S+ waits for its finalizers: ipam\.example\.com\/release.* The API server is up\./,
 		step: /remove the finalizers/,
 		endsDeleted: true,
 	},

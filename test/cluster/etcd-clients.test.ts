@@ -25,7 +25,7 @@ describe('clients and proxies of etcd', function () {
 		it('is no fault while a backend works', async () => {
 			for (const backends of [cluster.endpoints, [`127.0.0.1:${await freePort()}`, ...cluster.endpoints]]) {
 				const { report, code } = await through(backends);
-				assert.match(report.summary ?? '', /^The cluster works: .* not queried/);
+				assert.match(report.summary ?? '', /The cluster is up: .* not queried/);
 				assert.equal(code, 0);
 			}
 		});

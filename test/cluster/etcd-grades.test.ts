@@ -21,7 +21,7 @@ function assertGrades(setup: Setup, grades: readonly Grade[]): Promise<void> {
 					: count('etcd_server_has_leader') === 0;
 			});
 			const ran = await diagnose([...args, '--window', '1s']);
-			assert.match(ran.report.summary ?? '', says);
+			assert.match(ran.report.summary ?? '', new RegExp(says, 'i'));
 			assert.equal(ran.code, code, ran.report.summary);
 		}
 	});
@@ -37,19 +37,15 @@ describe('grades of etcd faults', function () {
 
 		it(`one to all of three members are dead (${variant})`, () =>
 			assertGrades({ hasAuthentication }, [
-				[[[killed, first]], 1, /^The cluster works, but one more failure loses quorum because m\d is not running/],
+				[[[killed, first]], 1, /^m\d is not running.* one more failure loses quorum/],
 				[[[killed, second]], 1, /^Reads and writes fail because m\d and m\d are not running/],
 				[[[killed, third]], 2, /^Reads and writes fail because etcd is not running at any of the 3 endpoints/],
 			]));
 
 		it(`one to all of five members are dead (${variant})`, () =>
 			assertGrades({ hasAuthentication, size: 5 }, [
-				[[[killed, first]], 1, /^The cluster works, but m\d is not running/],
-				[
-					[[killed, second]],
-					1,
-					/^The cluster works, but one more failure loses quorum because m\d and m\d are not running/,
-				],
+				[[[killed, first]], 1, /^m\d is not running.* The cluster is up/],
+				[[[killed, second]], 1, /^m\d and m\d are not running.* one more failure loses quorum/],
 				[[[killed, third]], 1, /^Reads and writes fail because m0, m1 and m2 are not running/],
 				[[[killed, 3]], 1, /^Reads and writes fail because m0, m1, m2 and m3 are not running/],
 				[[[killed, 4]], 2, /^Reads and writes fail because etcd is not running at any of the 5 endpoints/],
@@ -57,28 +53,20 @@ describe('grades of etcd faults', function () {
 
 		it(`the database fills its quota (${variant})`, () =>
 			assertGrades({ hasAuthentication }, [
-				[[[filled(0.5), first]], 0, /^The cluster works: 3 of 3 members are healthy/],
-				[
-					[[filled(0.82), first]],
-					0,
-					/^The cluster works, but writes will fail when the database reaches its space quota/,
-				],
-				[
-					[[filled(0.96), first]],
-					1,
-					/^The cluster works, but writes will fail when the database reaches its space quota/,
-				],
+				[[[filled(0.5), first]], 0, /The cluster is up: 3 of 3 members are healthy/],
+				[[[filled(0.82), first]], 0, /^Writes will fail when the database reaches its space quota.* The cluster is up/],
+				[[[filled(0.96), first]], 1, /^Writes will fail when the database reaches its space quota.* The cluster is up/],
 				[[[filled(2), first]], 1, /^Writes fail because the database.* has reached its space quota of 16 MiB/],
 			]));
 
 		it(`server certificates expire (${variant})`, () =>
 			assertGrades({ hasAuthentication }, [
-				[[[serverCertificate(60), first]], 0, /^The cluster works: 3 of 3 members are healthy[^:]*$/],
+				[[[serverCertificate(60), first]], 0, /^The cluster is up: 3 of 3 members are healthy[^:]*$/],
 				[[[serverCertificate(20), first]], 0, /Warning: The server certificate of m\d expires in 20 d/],
 				[[[serverCertificate(3), first]], 1, /^The server certificate of m\d expires in 3 d/],
-				[[[serverCertificate(-1), first]], 1, /the server certificate of m\d expired on/],
-				[[[serverCertificate(-1), second]], 1, /the server certificate of m\d and m\d expired on/],
-				[[[serverCertificate(-1), third]], 2, /the server certificate of all 3 members expired on/],
+				[[[serverCertificate(-1), first]], 1, /[Tt]he server certificate of m\d expired on/],
+				[[[serverCertificate(-1), second]], 1, /[Tt]he server certificate of m\d and m\d expired on/],
+				[[[serverCertificate(-1), third]], 2, /[Tt]he server certificate of all 3 members expired on/],
 			]));
 	}
 });

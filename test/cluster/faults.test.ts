@@ -129,7 +129,7 @@ const faults: readonly Fault[] = [
 			rm -rf /var/lib/etcd/member; pkill -9 -x etcd || true`,
 		until: "grep -q 'out of range' /var/log/pods/kube-system_etcd-*/etcd/*.log",
 		undo: replaceMember,
-		overSsh: /Cause: cp1 has lost its data directory/,
+		overSsh: /cp1 has lost its data directory/,
 	},
 ];
 

@@ -53,7 +53,7 @@ export function assertLeads({ at: [file], error, setting }: UnknownFault, leads:
 		JSON.stringify(leads),
 	);
 	assert.match(logged?.text ?? '', error);
-	assert.match(logged?.text ?? '', /^\S+ on cp3 (?:reported|has started) \d+ times/);
+	assert.match(logged?.text ?? '', /^\S+ on cp3 (?:reported|has started) \d+ times?/);
 	assert.deepEqual([differs?.setting, differs?.nodes, differs?.peers], [setting, ['cp3'], ['cp1', 'cp2']]);
 	assert.deepEqual([differs?.location?.file, differs?.peerFile], [`cp3:${file}`, `cp1:${file}`]);
 	assert.equal(leads[1]?.total, 1);

@@ -437,7 +437,7 @@ const controlPlane: readonly NodeFault[] = [
 	{
 		name: 'etcd-listen',
 		title: 'an etcd that no longer listens on loopback',
-		because: /127\.0\.0\.1:2379, where nothing listens/,
+		because: /127\.0\.0\.1:2379, where nothing is listening/,
 		at: ['/etc/kubernetes/manifests/etcd.yaml', 'listen-client-urls'],
 		make: "sed -i '/--listen-client-urls/s|https://127.0.0.1:2379,||' manifests/etcd.yaml",
 		until: "logged kube-apiserver '2379.*connection refused' && curl -f http://127.0.0.1:2381/readyz",

@@ -61,7 +61,7 @@ describe('Incidents of kubeadm nodes', function () {
 			within 90 "kubelet_logged 'register node.*forbidden'"; sleep 15; cat /var/log/kubelet.log`;
 		try {
 			const { summary } = await inspectText(await onNode('cp3', make));
-			assert.match(summary, /is for the node cp3, but the node now has another name/);
+			assert.match(summary, /issued for node cp3, but the node has a different name now/);
 			assert.doesNotMatch(summary, /CNI/);
 		} finally {
 			await onNode('cp3', 'mv /root/net.d/* /etc/cni/net.d/; rmdir /root/net.d; restore; systemctl start kubelet');

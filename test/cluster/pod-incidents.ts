@@ -44,7 +44,7 @@ export const podIncidents: readonly PodIncident[] = [
 	{
 		name: 'binding',
 		cause: 'kubernetes/controller-idle',
-		summary: /^Pods of 2 Deployments.* has lost its permissions.* The API server works\./,
+		summary: /^Pods of 2 Deployments.* has lost its permissions.* The API server is up\./,
 		shows: /replicaset-controller created[^]*annotated/,
 		async make() {
 			await kubectl('delete clusterrolebinding system:controller:replicaset-controller');

@@ -10,20 +10,20 @@ import { makeTempDir } from '../support/temp-dir.ts';
 export const scenarios = {
 	'etcd-flag': {
 		cause: 'config/manifest-refused',
-		first: /etcd on cp2 does not start: etcd has no flag "quota-backend-byte"/,
+		first: /etcd on cp2 cannot start: etcd has no flag "quota-backend-byte"/,
 	},
 	'apiserver-flag': {
 		cause: 'config/manifest-refused',
-		first: /kube-apiserver on cp2 does not start: .*"etcd-server"/,
+		first: /kube-apiserver on cp2 cannot start: .*"etcd-server"/,
 	},
 	'certificates-expired': { cause: 'config/manifest-refused', first: /certificate of etcd on cp3 has expired/ },
 	'peer-port-blocked': { cause: 'etcd/peer-link-broken', first: /cp3 is cut off from all other members/ },
-	'kubelet-stopped': { cause: 'kubernetes/kubelet-stopped', first: /the kubelet on cp3 has stopped reporting/ },
+	'kubelet-stopped': { cause: 'kubernetes/kubelet-stopped', first: /[Tt]he kubelet on cp3 has stopped reporting/ },
 	'quota-used-up': { cause: 'etcd/space-used-up', first: /Writes fail because .*NOSPACE/ },
-	'data-lost': { cause: 'kubernetes/etcd-exits', first: /because cp1 has lost its data directory/ },
+	'data-lost': { cause: 'kubernetes/etcd-exits', first: /cp1 has lost its data directory/ },
 	'majority-stopped': { cause: 'etcd/member-down', first: /fail because cp2 and cp3 are not running/ },
 	'majority-wiped': { cause: 'etcd/member-down', first: /fail because cp1 and cp2 are not running/ },
-	'node-off': { cause: 'etcd/member-down', first: /one more failure loses quorum because cp2 is not running/ },
+	'node-off': { cause: 'etcd/member-down', first: /^cp2 is not running.* one more failure loses quorum/ },
 };
 
 export type Scenario = keyof typeof scenarios;

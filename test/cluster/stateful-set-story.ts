@@ -122,14 +122,14 @@ export function describeStatefulSets(namespace: string, start: () => Promise<unk
 			assert.equal(closed.code, 2);
 			assert.match(closed.report.notes?.join() ?? '', /--route exec.*--read-secrets.*Secret vault/);
 			const byExec = await cluster.diagnose(...vault, '--route', 'exec');
-			assert.match(byExec.report.summary ?? '', /1 of 1 members are healthy/);
+			assert.match(byExec.report.summary ?? '', /its only etcd member is healthy/);
 			const inside = 'exec vault-0 --container=database -- etcdctl --cert=/pki/tls.crt --key=/pki/tls.key';
 			for (const args of [`user add root:${rootPassword}`, 'user grant-role root root', 'auth enable']) {
 				await kubectl(`${inside} ${args}`);
 			}
 			const file = join(dir, 'secure.json');
 			const { report, stdout } = await cluster.diagnose(...vault, '--read-secrets', '--record', file);
-			assert.match(report.summary ?? '', /1 of 1 members are healthy/);
+			assert.match(report.summary ?? '', /its only etcd member is healthy/);
 			assert.equal(report.verdicts.find(({ check }) => check === 'etcd/certificate-expires')?.verdict, 'passed');
 			assert.doesNotMatch(stdout + readFileSync(file, 'utf8'), new RegExp(`${rootPassword}|PRIVATE KEY`));
 		});

@@ -39,7 +39,7 @@ describe('An admission webhook whose application was removed (webhook)', functio
 			${kubectl} create deployment web --image=registry.k8s.io/pause:3.10.2`,
 		);
 		const summary =
-			/^Deployment gated\/web cannot create pods because the admission webhook policy.example.com fails.* The API server works\./;
+			/^Deployment gated\/web cannot create pods because the admission webhook policy.example.com fails.* The API server is up\./;
 		const named = (report: () => Promise<NodeReport>) =>
 			eventually(60, async () => {
 				const found = await report();
@@ -49,7 +49,7 @@ describe('An admission webhook whose application was removed (webhook)', functio
 		await named(async () => JSON.parse((await cluster.diagnose('--kubeconfig', cluster.kubeconfig)).stdout));
 		await named(() => reportFrom('ssh'));
 		const { causes } = await named(() => reportFrom('node'));
-		const steps = causes.flatMap(each => each.steps).filter(({ text }) => /let requests pass|try again/.test(text));
+		const steps = causes.flatMap(each => each.steps).filter(({ text }) => /let requests pass|retry/.test(text));
 		await onNode('cp3', steps.flatMap(({ commands = [] }) => commands).join('\n'));
 		await eventually(60, async () => assert.match(await onNode('cp3', `${kubectl} get pods`), /web-/));
 	});

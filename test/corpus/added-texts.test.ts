@@ -73,7 +73,8 @@ describe('The output about a disk with free space', () => {
 		it(`removes no cause and gives no all-clear: ${name}`, async () => {
 			const alone = await inspectAlone(file, lines);
 			const after = await inspectTexts({ [basename(file)]: lines, 'disk.txt': healthyDisk });
-			const listTitles = ({ report }: Inspected) => report.causes.map(({ title }) => title);
+			// With the disk, the program is named with its host.
+			const listTitles = ({ report }: Inspected) => report.causes.map(({ title }) => title.split(': ').at(-1));
 			assert.deepEqual(listTitles(after), listTitles(alone));
 			assert.ok(alone.code === 0 || after.code !== 0, after.report.summary);
 			for (const [way, joined] of Object.entries(join(basename(file), lines, healthyDisk))) {

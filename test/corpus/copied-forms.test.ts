@@ -40,7 +40,7 @@ const forms: Readonly<Record<string, Form>> = {
 async function causeOf(lines: readonly string[], name: string): Promise<string | undefined> {
 	const report = await explainCopied(lines.join('\n'), name, { settings: defaultSettings, targets: {}, now });
 	const [first] = explain(report).causes;
-	return first && `${first.cause}: ${first.title}`;
+	return first && `${first.cause}: ${first.title.replace(/^.*?: /, '')}`;
 }
 
 // Some cases are already wrapped or colored.

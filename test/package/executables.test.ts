@@ -26,7 +26,7 @@ describe('The command line without VS Code @release', function () {
 		await run('tar', ['-xzf', file, '-C', folder]);
 		const quorum = join(folder, 'package', 'dist', 'cli.js');
 		const args = ['diagnose', '--replay', recording, '--fail-on', 'never'];
-		assert.match(await run(quorum, args, { env: toolsEnv() }), /because m0 is not running/);
+		assert.match(await run(quorum, args, { env: toolsEnv() }), /m0 is not running/);
 	});
 
 	it('is one file that also explains checks', async () => {
@@ -76,7 +76,7 @@ describe('The command line without VS Code @release', function () {
 			const enter = 'mount --bind "$0" "$0"; mount -o remount,bind,ro "$0"; exec chroot "$0" "$@"';
 			const namespace = ['--map-root-user', '--mount', 'sh', '-ec', enter, host];
 			const text = await run('unshare', [...namespace, `/${program}`, ...args]);
-			assert.match(text, /because m1 is not running/);
+			assert.match(text, /m1 is not running/);
 			const get = ['keys', 'get', '/a', '--endpoints', cluster.member(0).clientUrl, ...access];
 			assert.match(await run('unshare', [...namespace, `/${program}`, ...get]), /the value/);
 		} finally {

@@ -163,7 +163,7 @@ describe('The package', () => {
 		await rowOf(window, 'three').waitFor();
 		await window.runCommand('Quorum: Diagnose etcd');
 		await webviewOf(window)
-			.locator('header', { hasText: /checks passed: \d+/ })
+			.locator('header', { hasText: /\d+ checks passed/ })
 			.waitFor();
 		await rowOf(window, /^m1: /).waitFor();
 		assert.match(await rowOf(window, /^m0/).innerText(), /leader|follower/);

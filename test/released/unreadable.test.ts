@@ -24,11 +24,11 @@ const faults: readonly (readonly [string, (text: string) => string, RegExp])[] =
 		text => text.replace(/\{(\s*"format": ?1,)?/, '{"format":2,'),
 		/format 2 from a newer Quorum/,
 	],
-	['that is not JSON', text => text.replace('{', '{\xff'), /not valid JSON|lines .* cannot be read/],
+	['that is not JSON', text => text.replace('{', '{\xff'), /not valid JSON|lines? .* cannot be read/],
 	[
 		'without a field',
 		text => text.replace(/"(takenAt|at|name)":/, '"other":'),
-		/is missing|must have a name|lines .* cannot be read/,
+		/is missing|must have a name|lines? .* cannot be read/,
 	],
 ];
 

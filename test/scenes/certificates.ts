@@ -74,7 +74,7 @@ export const certificateScenes: readonly Scene[] = [
 		findings: [
 			{
 				severity: 'error',
-				message: /certificate of the API server https:\/\/10.0.0.1:6443 expires in 3.5 d, on 2026-08-24/,
+				message: /certificate of the API server https:\/\/10.0.0.1:6443 expires in 3 days, on 2026-08-24/,
 				anchor: 'kube-apiserver --tls-cert-file --client-ca-file',
 			},
 		],
@@ -101,7 +101,7 @@ export const certificateScenes: readonly Scene[] = [
 		{
 			name: 'it expires within days',
 			given: client(soon),
-			findings: [{ severity: 'error', message: /expires in 3.5 d/ }],
+			findings: [{ severity: 'error', message: /expires in 3 days/ }],
 		},
 		{
 			name: 'it is not for clients',

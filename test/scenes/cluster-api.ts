@@ -371,7 +371,7 @@ export const clusterApiScenes: readonly Scene[] = [
 		{
 			name: 'a Machine is selected twice',
 			given: { machineHealthChecks: [healthCheckOf('a'), healthCheckOf('b')], machines: [worker] },
-			findings: [{ severity: 'warning', message: /1 Machines are.*a, b/ }],
+			findings: [{ severity: 'warning', message: /1 Machine is.*a, b/ }],
 		},
 	),
 	scene(machineWithoutNode, [{ machines: [worker, of('Machine', 'new', { meta: { creationTimestamp: ago(5) } })] }], {
@@ -458,7 +458,7 @@ export const clusterApiScenes: readonly Scene[] = [
 	scene(controllersDown, [{ deployments: [controllerOfProvider(1)] }], {
 		name: 'no controller pod is ready',
 		given: { deployments: [controllerOfProvider(0)] },
-		findings: [{ severity: 'error', message: /capi-controller-manager has 0 of 1 pods ready/ }],
+		findings: [{ severity: 'error', message: /capi-controller-manager has 0 of 1 pod ready/ }],
 	}),
 	scene(
 		machineOrphaned,
@@ -480,7 +480,7 @@ export const clusterApiScenes: readonly Scene[] = [
 		{
 			name: 'one expires within days',
 			given: { machines: [cpMachine('cp-1', {}, { status: { certificatesExpiryDate: '2026-08-24T00:00:00Z' } })] },
-			findings: [{ severity: 'error', message: /of Machine\/fleet\/cp-1 expires in 3\.5 d/ }],
+			findings: [{ severity: 'error', message: /of Machine\/fleet\/cp-1 expires in 3 days/ }],
 		},
 	),
 	scene(

@@ -238,7 +238,7 @@ export const networkScenes: readonly Scene[] = [
 	scene(networkPolicyBlocksDns, [{ networkPolicies: [policyOf([{ port: 53, protocol: 'UDP' }])], pods: [web] }], {
 		name: 'a policy allows no DNS',
 		given: { networkPolicies: [policyOf([{ port: 443, protocol: 'TCP' }])], pods: [web] },
-		findings: [{ severity: 'warning', message: /1 pods/ }],
+		findings: [{ severity: 'warning', message: /1 pod\b/ }],
 	}),
 	scene(apiEndpointsDiffer, [{ pods: [server], endpointSlices: [kubernetesSlice('10.0.0.1')] }], {
 		name: 'the endpoint has another address',

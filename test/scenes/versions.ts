@@ -139,7 +139,7 @@ export const versionScenes: readonly Scene[] = [
 		{
 			name: 'the newest snapshot is old',
 			given: { etcdSnapshotFiles: [snapshotOf('a', 72)] },
-			findings: [{ severity: 'warning', message: /newest etcd.*is 3 d old/ }],
+			findings: [{ severity: 'warning', message: /newest etcd.*is 3 days old/ }],
 		},
 		{
 			name: 'all snapshots are local',

@@ -392,7 +392,7 @@ export const workloadScenes: readonly Scene[] = [
 			findings: [
 				{
 					severity: 'warning',
-					message: /has 1 healthy pods and.*1/,
+					message: /has 1 healthy pod and.*1/,
 					anchor: 'PodDisruptionBudget.policy/default/web spec.minAvailable',
 				},
 			],

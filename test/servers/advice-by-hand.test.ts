@@ -34,7 +34,7 @@ describe('Advice that needs a decision, on real etcd', () => {
 		}
 		await Promise.all(members.map(member => member.ready()));
 		assert.match(await cluster.etcdctl(['get', 'kept']), /yes/);
-		assert.match((await diagnose(args)).report.summary ?? '', /^The cluster works: 3 of 3 members are healthy/);
+		assert.match((await diagnose(args)).report.summary ?? '', /The cluster is up: 3 of 3 members are healthy/);
 	}).timeout(90_000);
 
 	it('names an expired intermediate CA, wherever the client gets it from @release', async () => {

@@ -59,7 +59,7 @@ describe('Diagnosis of a host with real systemd, journal and sshd', function () 
 				[[['cp-1', true]], []],
 			);
 		}
-		assert.match(await quorumOnHost('diagnose'), /^Diagnosing this machine[^]*1 of 1 members are healthy/);
+		assert.match(await quorumOnHost('diagnose'), /^Diagnosing this machine[^]*its only etcd member is healthy/);
 	});
 
 	it('collects no secret of a unit, whatever its name', async () => {

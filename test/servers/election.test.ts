@@ -10,7 +10,7 @@ describe('A diagnosis during an election', () => {
 			const { members } = (await diagnose(endpoints)).report;
 			await cluster.member(members.findIndex(({ role }) => role === 'leader')).kill();
 			const { report } = await diagnose([...endpoints, '--timeout', '20s']);
-			assert.match(report.summary ?? '', /^The cluster works/);
+			assert.match(report.summary ?? '', /The cluster is up/);
 			assert.ok(!idsOf(report).includes('etcd/quorum-lost'));
 		} finally {
 			await cluster.close();

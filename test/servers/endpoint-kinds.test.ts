@@ -31,7 +31,7 @@ describe('an endpoint that is not simply a member', () => {
 			await cluster.etcdctl(['--dial-timeout=20s', '--command-timeout=20s', 'get', 'a'], { endpoint: address });
 			for (const more of [[], ['--discover']]) {
 				const { summary, causes } = await run(address, ...more);
-				assert.equal(summary, `The members could not be checked because ${address} is a gRPC proxy. etcd works.`);
+				assert.equal(summary, `The members could not be checked because ${address} is a gRPC proxy. etcd is up.`);
 				assert.equal(causes.length, 1);
 			}
 		} finally {

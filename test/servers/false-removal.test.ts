@@ -72,7 +72,7 @@ describe('Members that log their removal, with real systemd', function () {
 		await refuseAll();
 		const { report, steps, losses } = await diagnoseHosts();
 		assert.deepEqual(losses, []);
-		assert.match(report.summary, /the proxy in HTTP_PROXY refuses/);
+		assert.match(report.summary, /proxy in HTTP_PROXY is probably refusing/);
 		assert.match(steps[0].text, /NO_PROXY/);
 		assert.deepEqual([report.causes[0].location.file, report.causes[0].location.line], [`cp-1:${dropIn}`, 2]);
 		await onAll(names, `echo Environment=NO_PROXY=peer.test >>${dropIn}`);

@@ -82,7 +82,7 @@ describe('The first line about a real cluster', function () {
 			doubles.forEach(({ server }) => server.close());
 		});
 		assert.equal(listCauses(report)[0], 'etcd/forced-new-cluster');
-		assert.doesNotMatch(healthOf(report).sentence, /works/);
+		assert.doesNotMatch(healthOf(report).steadySentence, /works|is up/);
 		assert.doesNotMatch(report.notes.join(), /early report/);
 	});
 
@@ -105,9 +105,9 @@ describe('The first line about a real cluster', function () {
 		cluster = await startCluster({ size: 2 });
 		const settings = { ...defaultSettings, params: { 'etcd/data-differs.parallelBelowBytes': 1 } };
 		const said = /The data of the members was not compared: use --deep\./;
-		assert.match(healthOf(await readReport({ settings })).sentence, said);
-		assert.doesNotMatch(healthOf(await readReport({ settings, deep: true })).sentence, said);
-		assert.doesNotMatch(healthOf(await readReport()).sentence, said);
+		assert.match(healthOf(await readReport({ settings })).steadySentence, said);
+		assert.doesNotMatch(healthOf(await readReport({ settings, deep: true })).steadySentence, said);
+		assert.doesNotMatch(healthOf(await readReport()).steadySentence, said);
 	});
 
 	it('does not call three restarts by hand a crash loop', async () => {
@@ -124,7 +124,7 @@ describe('The first line about a real cluster', function () {
 			restarts.map(({ severity }) => severity),
 			['warning'],
 		);
-		assert.doesNotMatch(healthOf(report).sentence, /crash/);
+		assert.doesNotMatch(healthOf(report).steadySentence, /crash/);
 		assert.equal(decideVerdict(report).firstLine.status, 'works');
 	});
 });

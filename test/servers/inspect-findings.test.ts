@@ -72,7 +72,7 @@ describe('quorum inspect with the files of members that failed one after another
 		assert.ok((ranked.at(-1)?.behind ?? 0) >= 30, JSON.stringify(ranked));
 		assert.ok(
 			messagesOf(inspected, 'member-behind').some(message =>
-				/is missing \d+ entries\. .* has the most entries/.test(message),
+				/is missing \d+ entr(?:y|ies)\. .* has the most entries/.test(message),
 			),
 		);
 		assert.deepEqual(messagesOf(inspected, 'data-differs'), []);

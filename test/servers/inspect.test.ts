@@ -165,7 +165,7 @@ for (const version of etcdVersions as readonly EtcdVersion[]) {
 			assert.equal(summary['problems'], 0);
 			assert.equal(summary['leases'], 1);
 			assert.match(String(summary['members']), new RegExp(`^${stored.memberId.toString(16)} m0 http://`));
-			assert.match(String(summary['authentication']), /^on, 1 users, 1 roles$/);
+			assert.match(String(summary['authentication']), /^on, 1 user, 1 role$/);
 			assert.equal(summary['clusterVersion'], `${version}.0`);
 		});
 

@@ -123,7 +123,7 @@ describe('Clusters in the sidebar @release', function () {
 				steps.some(step => /So far: .*etcd/.test(step)),
 				steps.join('\n'),
 			);
-			assert.ok(!steps.some(step => /API server works/.test(step)));
+			assert.ok(!steps.some(step => /API server is up/.test(step)));
 			const { pods } = await pollUntil(cluster, ({ apiServerHealth: health }) => health && hasLostEtcd(health));
 			assert.equal(pods?.cached, true);
 		} finally {
@@ -139,7 +139,7 @@ describe('Clusters in the sidebar @release', function () {
 			server.pause();
 			assert.deepEqual((await poll(connected)).apiServerHealth?.silence?.etcdUrls, etcdUrls);
 			for (const { explained } of await Promise.all([connected, fresh].map(diagnose))) {
-				assert.equal(headlineOf(explained), 'The API server does not respond.');
+				assert.equal(headlineOf(explained), 'The API server is not responding.');
 				assert.match(explained.causes[0]?.action ?? '', /quorum diagnose --endpoints https:\/\/127\.0\.0\.1:2379/);
 				assert.deepEqual(explained.risks, []);
 			}

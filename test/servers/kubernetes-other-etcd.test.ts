@@ -115,7 +115,7 @@ describe('etcd pods that kubeadm did not create', function () {
 
 		it('queries it through a port-forward, and runs nothing in its pod', async () => {
 			const { report, code } = await diagnose([...options(), '-n', 'shop', '-l', 'app.kubernetes.io/name=etcd']);
-			assert.match(report.summary ?? '', /1 of 1 members are healthy/);
+			assert.match(report.summary ?? '', /its only etcd member is healthy/);
 			assert.deepEqual([code, kubelet.ran], [0, []]);
 		});
 
@@ -157,7 +157,7 @@ describe('etcd pods that kubeadm did not create', function () {
 			const { report } = await diagnose([...options(), '-n', 'shop', '--timeout', '3s']).finally(() =>
 				store.member(0).resume(),
 			);
-			assert.match(report.summary ?? '', /because store-0 does not respond/);
+			assert.match(report.summary ?? '', /(?:^|because )store-0 is not responding/);
 			const [log = '', restart = ''] = report.causes[0]?.steps.flatMap(({ commands = [] }) => commands) ?? [];
 			assert.match(log, /^kubectl .*--namespace=shop logs store-0/);
 			assert.match(restart, /^kubectl .*--namespace=shop delete pod store-0$/);
@@ -180,7 +180,7 @@ describe('etcd pods that kubeadm did not create', function () {
 			const denied = await diagnose([...options(), '-n', 'shop']);
 			assert.equal(verdictOf(denied.report, 'etcd/authentication-required').verdict, 'failed');
 			const { report } = await diagnose([...options(), '-n', 'shop', '--user', 'root:hunter2-pw']);
-			assert.match(report.summary ?? '', /1 of 1 members are healthy/);
+			assert.match(report.summary ?? '', /its only etcd member is healthy/);
 		});
 	});
 });

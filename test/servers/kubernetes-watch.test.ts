@@ -141,7 +141,7 @@ describe('The watched lists of a real API server', function () {
 		const { etcd } = server;
 		await server.stop();
 		const down = await visible.pollUntil(({ facts }) => facts.apiServerHealth?.silence);
-		assert.deepEqual([down.facts.nodes, down.gaps.nodes], [undefined, 'The API server does not respond.']);
+		assert.deepEqual([down.facts.nodes, down.gaps.nodes], [undefined, 'The API server is not responding.']);
 		// Deletes an object and compacts the history, as after an hour of downtime.
 		await etcd.etcdctl(['del', '/registry/namespaces/hidden']);
 		for (let round = 0; round < 5; round++) await etcd.etcdctl(['put', `/quorum-test/${round}`, 'x']);

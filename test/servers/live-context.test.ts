@@ -87,7 +87,7 @@ describe('A context that is only visible, and never diagnosed @release', functio
 		await server.request('PATCH', '/api/v1/namespaces/default/pods/web/status', { status: podStatus({ running: {} }) });
 		const isAboutThem = ({ subject }) => subject.name === 'web' || subject.name === 'worker';
 		const { health } = await live.until(state => !causesIn(state).some(({ findings }) => findings.some(isAboutThem)));
-		assert.match(health.sentence, /4 of 4 nodes are ready/);
+		assert.match(health.steadySentence, /4 of 4 nodes are ready/);
 		assert.deepEqual(kubelet.ran, []);
 	});
 
@@ -121,7 +121,7 @@ describe('A context that is only visible, and never diagnosed @release', functio
 		const oneDown = await live.until(state =>
 			causesIn(state).some(({ impact, isUnconfirmed }) => impact === 'redundancy' && !isUnconfirmed),
 		);
-		assert.match(oneDown.health.sentence, /one more failure loses quorum/);
+		assert.match(oneDown.health.steadySentence, /one more failure loses quorum/);
 		assert.equal(oneDown.members.filter(({ version, dbSizeBytes }) => version && dbSizeBytes).length, 2);
 		assert.equal(oneDown.members.filter(({ role }) => role === 'leader').length, 1);
 		await second.kill();
@@ -146,7 +146,7 @@ describe('A context that is only visible, and never diagnosed @release', functio
 		const startOf = ({ facts }) =>
 			facts.apiServerMetrics?.find(({ name }) => name === 'process_start_time_seconds').value;
 		await server.stop();
-		const silent = await live.until(({ health }) => health.short === 'API server does not respond');
+		const silent = await live.until(({ health }) => health.short === 'API server is not responding');
 		assert.deepEqual(
 			findingsOf(silent.shown.report).filter(({ check }) => check === 'kubernetes/etcd-calls-slow'),
 			[],
@@ -155,7 +155,7 @@ describe('A context that is only visible, and never diagnosed @release', functio
 		const from = live.states.length;
 		await server.start();
 		const { health } = await live.until(state => startOf(state) && state.health.short === '3/3 healthy');
-		assert.doesNotMatch(health.sentence, /p99 latency/);
+		assert.doesNotMatch(health.steadySentence, /p99 latency/);
 		assert.ok(live.states.slice(from).every(state => startOf(state) !== startOf(before)));
 	});
 });

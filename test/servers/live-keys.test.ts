@@ -4,10 +4,11 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { run } from '../../scripts/setup/exec.mjs';
+import { findRoots, listRoots, searchRoots } from '../../src/keys/key-roots.ts';
 import { readSizes } from '../../src/keys/key-sizes.ts';
 import { LiveKeys, type LiveChange } from '../../src/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
-import { startSingle, type Cluster } from '../support/etcd-cluster.ts';
+import { startCluster, startSingle, type Cluster } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
 import { freePort } from '../support/ports.ts';
 import { versionTag } from '../support/tags.ts';
@@ -189,6 +190,69 @@ describe('The keys of a running cluster', function () {
 		};
 		assert.equal(await count(BigInt(header.cluster_id).toString(16)), 0);
 		await assert.rejects(count('1'), /No member responded/);
+	});
+
+	it('come from another member if the first one hangs, also for a watch, or if the only given one dies', async () => {
+		cluster = await startCluster({ size: 3 });
+		const { endpoints } = cluster;
+		await cluster.etcdctl(['put', '/a', '1']);
+		const { header } = JSON.parse(
+			(await cluster.etcdctl(['member', 'list', '--write-out=json'])).replace(/("cluster_id":)(\d+)/, '$1"$2"'),
+		);
+		let lastKnown;
+		keys = await LiveKeys.open({ name: '', endpoints }, {}, 2000);
+		const [early, single] = await Promise.all([
+			LiveKeys.open({ name: '', endpoints }, {}, 2000),
+			LiveKeys.open({ name: '', endpoints: endpoints.slice(0, 1), discover: true }, {}, 2000, async () => lastKnown),
+		]);
+		try {
+			const seen: string[] = [];
+			const host = { onChange: ({ what }) => seen.push(what), onState: () => undefined, onEnd: assert.fail };
+			await early.watch('/b', false, host, new AbortController().signal);
+			assert.equal(await single.count('/'), 1);
+			cluster.member(0).pause();
+			assert.deepEqual(await Promise.all([early.count('/'), early.count('/a'), keys.count('/')]), [1, 1, 1]);
+			await cluster.member(0).kill();
+			lastKnown = { clusterId: BigInt(header.cluster_id).toString(16), urls: endpoints };
+			assert.equal(await single.count('/'), 1);
+			await cluster.etcdctl(['put', '/b', '1', '--command-timeout=30s'], { endpoint: endpoints[1] });
+			await until('the change at the other member', () => seen.includes('created'), 30_000);
+		} finally {
+			early.close();
+			single.close();
+		}
+	});
+
+	it('start at the prefixes and keys that a user may read', async () => {
+		cluster = await startSingle({ flags: ['--bcrypt-cost=4'] });
+		for (const command of [
+			...['/app/a', '/app/deep/b', '/apple', '/mode', '/mode2', '/out/c'].map(key => `put ${key} x`),
+			'role add app',
+			'role grant-permission app read /app/ --prefix',
+			'role grant-permission app readwrite /app/deep/ --prefix',
+			'role grant-permission app read /mode',
+			'role grant-permission app write /out/ --prefix',
+			'user add app:not-real',
+			'user grant-role app app',
+			'user add root:not-real',
+			'auth enable',
+		]) {
+			await cluster.etcdctl(command.split(' '));
+		}
+		keys = await LiveKeys.open(
+			{ name: '', endpoints: cluster.endpoints, user: 'app' },
+			{ password: 'not-real' },
+			20_000,
+		);
+		const roots = await findRoots(keys, 'app');
+		assert.deepEqual((await listRoots(keys, roots)).rows, [
+			{ kind: 'folder', name: '/app/', keys: 2 },
+			{ kind: 'key', name: '/mode' },
+		]);
+		assert.deepEqual(await searchRoots(keys, roots, '', 2), { names: ['/app/a', '/app/deep/b'], count: 3 });
+		assert.deepEqual(await searchRoots(keys, roots, '/app/d', 9), { names: ['/app/deep/b'], count: 1 });
+		await assert.rejects(searchRoots(keys, roots, '/out/', 9), /permission/);
+		assert.deepEqual(await findRoots(keys, undefined), []);
 	});
 
 	it('let the process end if they are closed during a watch', async () => {

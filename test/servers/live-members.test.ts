@@ -84,7 +84,7 @@ describe('The live state of a cluster', () => {
 
 	it('shows a lost quorum without steps from a poll alone, and drops the symptoms of an outage that has ended', async () => {
 		await cluster.member(1).kill();
-		const lost = await pollUntil(poller, 'no quorum, 1/3 respond', healthy);
+		const lost = await pollUntil(poller, 'no quorum, 1/3 responding', healthy);
 		assert.equal(healthOf(lost).level, 'error');
 		assert.ok(checksOf(lost).isSupersetOf(checksOf(healthy.report)));
 		assert.deepEqual(
@@ -93,7 +93,7 @@ describe('The live state of a cluster', () => {
 		);
 
 		const outage = await diagnosisOf({ ...connection, endpoints: cluster.endpoints });
-		const still = await pollUntil(poller, 'no quorum, 1/3 respond', outage);
+		const still = await pollUntil(poller, 'no quorum, 1/3 responding', outage);
 		assert.equal(explain(still).causes[0]?.action, explain(outage.report).causes[0]?.action);
 
 		await Promise.all([cluster.member(0).restart(), cluster.member(1).restart()]);
@@ -143,7 +143,7 @@ describe('The live state of a cluster', () => {
 		assert.deepEqual(kindsOf(report), kindsOf(full.report));
 		assert.equal(kindsOf(report)[0]?.[0], 'plan');
 		await cluster.member(2).kill();
-		const { causes } = explain(await pollUntil(poller, 'writes fail, 2/3 respond', full));
+		const { causes } = explain(await pollUntil(poller, 'writes fail, 2/3 responding', full));
 		assert.deepEqual(
 			causes.map(({ isUnconfirmed }) => isUnconfirmed),
 			[true, true],
@@ -296,7 +296,7 @@ describe('A cluster in which no member responds', () => {
 		const poller = new MemberPoller(connection, {});
 		try {
 			assert.deepEqual(refusedIn(await diagnose(connection)), ['m0', 'm2']);
-			assert.deepEqual(refusedIn(await pollUntil(poller, 'no member responds', before)), ['m0', 'm2']);
+			assert.deepEqual(refusedIn(await pollUntil(poller, 'no member is responding', before)), ['m0', 'm2']);
 		} finally {
 			poller.close();
 			hanging.close();

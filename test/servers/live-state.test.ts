@@ -63,11 +63,11 @@ describe('A connection that is only visible, and never diagnosed @release', func
 		try {
 			const hanging = await live.until(state => rowOf(state).silentSince);
 			assert.deepEqual([rowOf(hanging).reachable, hanging.health.short], [true, '3/3 healthy']);
-			assert.match(describeLapse(rowOf(hanging), hanging.health, Date.now()).silence, /^no answer for [2-4] s$/);
+			assert.match(describeLapse(rowOf(hanging), hanging.health, Date.now()).silence, /^no response for [2-4] sec$/);
 			const down = await live.until(state => !rowOf(state).reachable);
 			assert.equal(rowOf(down).silentSince, rowOf(hanging).silentSince);
 			assert.match(describeLapse(rowOf(down), down.health, Date.now()).last, /s ago: follower, 3\.\d/);
-			assert.match((await live.untilSteps('etcd/member-down')).because, /does not respond/);
+			assert.match((await live.untilSteps('etcd/member-down')).because, /is not responding/);
 		} finally {
 			member.resume();
 		}
@@ -105,7 +105,7 @@ describe('A connection that is only visible, and never diagnosed @release', func
 		const from = live.states.length;
 		const second = cluster.members.find(member => member !== first);
 		await second.kill();
-		const lost = await live.until(({ health }) => health.short === 'no quorum, 1/3 respond');
+		const lost = await live.until(({ health }) => health.short === 'no quorum, 1/3 responding');
 		assert.deepEqual([lost.health.level, lost.facts.linearizableReads], ['error', undefined]);
 		assert.match((await live.untilSteps('etcd/member-down')).action, /Do not restore a snapshot yet/);
 		assert.ok(

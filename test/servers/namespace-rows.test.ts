@@ -132,7 +132,7 @@ describe('The rows below Namespaces on a real API server @release', function () 
 		assert.match(linesOf(namespaces).join('\n'), /^Cluster-wide\nshop\n.*list.*namespaces/);
 		assert.match(
 			linesOf(await open(namespaces, 'shop')).join('\n'),
-			/^ConfigMaps 130\nKinds that this user cannot list: \d+$/,
+			/^ConfigMaps 130\nNo permission to list \d+ kinds$/,
 		);
 	});
 });

@@ -53,7 +53,7 @@ describe('One timeout', function () {
 						`--window=${window}`,
 					]);
 					assert.ok(!idsOf(report).includes('etcd/member-unreachable'), report.summary);
-					assert.match(report.summary, /works/);
+					assert.match(report.summary, /works|is up/);
 				} finally {
 					proxy.close();
 				}

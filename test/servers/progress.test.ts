@@ -20,7 +20,7 @@ describe('the progress of a diagnosis', () => {
 		});
 		assert.match(
 			steps.join('\n'),
-			/^Sampling metrics, \d s left\. So far: The cluster works: 1 of 1 members are healthy/m,
+			/^Sampling metrics, \d s left\. So far: The cluster is up: its only etcd member is healthy/m,
 		);
 	});
 });

@@ -19,7 +19,7 @@ describe('The saved output of a real member that was killed', () => {
 	it('says that it died, if its shell reports that below its log', async () => {
 		const { code, report } = await inspectTexts({ 'etcd.log': [cluster.member(0).log().trimEnd(), 'Killed'] });
 		assert.equal(code, 1);
-		assert.match(report.summary, /^Cause: .* was killed by SIGKILL/);
+		assert.match(report.summary, /^.* was killed by SIGKILL/);
 	});
 
 	it('is not explained by the log of a start that failed eight weeks ago', async () => {

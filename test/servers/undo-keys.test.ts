@@ -2,10 +2,12 @@ import assert from 'node:assert/strict';
 import { appendFileSync, globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LiveKeys } from '../../src/keys/live-keys.ts';
+import { canResume } from '../../src/operations/journal.ts';
 import type { Plan } from '../../src/operations/plan.ts';
 import { readClusterState } from '../../src/operations/run/cluster-state.ts';
 import { planEdit, type KeyEdit } from '../../src/operations/run/edit-keys.ts';
 import { executePlan, resumePlan, type PlanRunner } from '../../src/operations/run/execute-plan.ts';
+import { readJournal } from '../../src/operations/run/journals.ts';
 import { planUndo } from '../../src/operations/run/keys/plan-undo.ts';
 import { quorum, type Ran } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -168,7 +170,9 @@ describe('A plan that deletes or overwrites keys', function () {
 			await executePlan(interrupted, runner(), yesHost());
 			forgetEnd(interrupted);
 			await put('/guard/a', 'other');
-			assert.match(JSON.stringify(await executePlan(waiting, runner(), yesHost())), /Nothing was changed: the keys/);
+			const end = await executePlan(waiting, runner(), yesHost());
+			assert.match(JSON.stringify(end), /Nothing was changed: the keys.*"isOutdated":true/);
+			assert.equal(canResume(await readJournal(runner().folder, waiting.id)), false);
 			assert.match(
 				JSON.stringify(await resumePlan(interrupted.id, runner(), yesHost())),
 				/Nothing was changed: the keys/,

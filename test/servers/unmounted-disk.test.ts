@@ -28,7 +28,7 @@ describe('A single member whose disk is not mounted', function () {
 			report.summary ?? '',
 			/missing on cp-1 because etcd started empty while \/var\/lib\/etcd\/data was not/,
 		);
-		assert.doesNotMatch(report.summary ?? '', /works/);
+		assert.doesNotMatch(report.summary ?? '', /works|is up/);
 		assert.equal(code, 1);
 
 		for (const command of report.causes?.[0]?.steps.flatMap(({ commands = [] }) => commands) ?? []) {

@@ -177,7 +177,7 @@ function pathOf(name: ResourceName, object?: KubeObject): string {
 	return `${group === '' ? '/api' : `/apis/${group}`}/${version}${namespace}/${plural}`;
 }
 
-function definitionOf({ group, versions, plural, namespaced }: KubernetesResource, kind: string): Creatable {
+export function definitionOf({ group, versions, plural, namespaced }: KubernetesResource, kind: string): Creatable {
 	const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
 	return {
 		apiVersion: 'apiextensions.k8s.io/v1',

@@ -99,8 +99,8 @@ function describeNoResponse(reason: string, { place, isUnconnected = false }: At
 		return `${describeSilence(place, isUnconnected)} ${first} ${reason}`;
 	}
 	return forFrontEnd({
-		commandLine: t('The API server does not respond. Check its nodes with `quorum diagnose --ssh HOST…`. {0}', reason),
-		editor: `${t('The API server does not respond.')} ${reason}`,
+		commandLine: t('The API server is not responding. Check its nodes with `quorum diagnose --ssh HOST…`. {0}', reason),
+		editor: `${t('The API server is not responding.')} ${reason}`,
 	});
 }
 
@@ -278,7 +278,7 @@ function judgeFew(
 	facts: Partial<Facts> & Pick<Facts, 'now'>,
 	options: DiagnoseOptions,
 	host: Host,
-	gap: string = t('The API server does not respond.'),
+	gap: string = t('The API server is not responding.'),
 ): Promise<KubernetesRun> {
 	const missing = [...factsNeeded(allChecks, options.settings)].filter(name => !(name in facts));
 	const gaps = Object.fromEntries(missing.map(name => [name, gap]));

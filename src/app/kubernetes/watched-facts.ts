@@ -161,7 +161,7 @@ export class WatchedFacts {
 export function addGaps(facts: Partial<Facts>): Polled {
 	const health = facts.apiServerHealth;
 	const lostEtcd = health && hasLostEtcd(health) ? t('The API server cannot reach etcd.') : undefined;
-	const outage = health?.silence ? t('The API server does not respond.') : lostEtcd;
+	const outage = health?.silence ? t('The API server is not responding.') : lostEtcd;
 	const gaps = Object.fromEntries(watchedNames.map(name => [name, outage ?? explainLoading()]));
 	return { facts, gaps, ...(outage === undefined && { isLoading: true }) };
 }

@@ -20,11 +20,11 @@ export function toErrorItem(
 	const error = wholeMessage(line, maxErrorLength);
 	const repeated = (): string =>
 		first === undefined
-			? t('{0} reported {1} times: {2}', who, count, error)
-			: t('{0} reported {1} times, first {2} ago: {3}', who, count, formatRoughly(now - first), error);
+			? t('{0} reported {1} {1|time|times}: {2}', who, count, error)
+			: t('{0} reported {1} {1|time|times}, first {2} ago: {3}', who, count, formatRoughly(now - first), error);
 	const once =
 		restarts > 0
-			? t('{0} has started {1} times, and last reported: {2}', who, restarts + 1, error)
+			? t('{0} has started {1} {1|time|times}, and last reported: {2}', who, restarts + 1, error)
 			: t('{0} last reported: {1}', who, error);
 	return {
 		text: count > 1 ? repeated() : once,

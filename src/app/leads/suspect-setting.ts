@@ -136,7 +136,7 @@ function describeSuspect(item: LeadItem, difference: Difference): Omit<Suspect, 
 		...(/\/systemd\//.test(location?.file ?? '') ? [t('Then run `systemctl daemon-reload`.')] : []),
 		...(nodes.length > 1 ? [t('Change one node at a time.')] : []),
 	];
-	return { evidence: t('This difference fits the error: {0}', text), advice: sentences.join(' '), location };
+	return { evidence: t('This difference matches the error: {0}', text), advice: sentences.join(' '), location };
 }
 
 function describeCorrection(

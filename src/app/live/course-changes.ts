@@ -26,8 +26,8 @@ export function followChanges(
 		({ isRoutine, difference }) => !isRoutine || !difference.before,
 	);
 	const more = found.length - maxAtOnce;
-	const counted = more === 1 ? t('1 more change') : t('{0} more changes', more);
-	const text = differences.length > maxDescribed ? t('Many more objects changed') : counted;
+	const text =
+		differences.length > maxDescribed ? t('Many more objects changed') : t('{0} more {0|change|changes}', more);
 	const entries: ChangeEntry[] = [
 		...found.slice(0, maxAtOnce).map(change => toChangeEntry(change, report.takenAt)),
 		...(more > 0 ? [{ id: `more ${report.takenAt}`, kind: 'change', text, at: report.takenAt } as const] : []),

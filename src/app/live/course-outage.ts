@@ -48,7 +48,7 @@ export function followOutage(
 	const isUnsettled = !before || before.seenAt - start.at < confirmMs;
 	const text =
 		isUnsettled || hasNewCause(before, now, troubles)
-			? (headlineOf(now.explained) ?? t('The cluster does not work.'))
+			? (headlineOf(now.explained) ?? t('The cluster is down.'))
 			: before.text;
 	const wasReported = before?.isReported ?? now.at - (memory.reportedUntil ?? -Infinity) < flapMs;
 	const isDue = !wasReported && now.at - start.at >= confirmMs && !isExpected(plans, now.at);

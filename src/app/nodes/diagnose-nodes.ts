@@ -273,7 +273,7 @@ function probesAfter(part: Promise<NodeProbes>, names: readonly FactName[]): Par
 			const { probes, gap } = await part;
 			const probe = probes[name];
 			if (probe === undefined) {
-				throw new ExpectedError(gap ?? t('The API server does not respond.'));
+				throw new ExpectedError(gap ?? t('The API server is not responding.'));
 			}
 			return probe(...args);
 		};

@@ -96,7 +96,7 @@ function readLogs(step: Step, names: readonly string[], facts: Partial<Facts>): 
 	const { log, unit } = host?.state.components.find(({ component }) => component === program) ?? {};
 	const known = log?.source.startsWith('/') ? onHost('tail', '-n', '50', log.source) : unit && journalOf(unit.name);
 	const calls = known ? [known] : readLog(installationOf(facts, host?.name), anyTarget(program))[0]?.calls;
-	const text = `${step.text} ${t('Read the end of the log of {0}.', program)}`;
+	const text = `${step.text} ${t('Read the end of the {0} log.', program)}`;
 	return { ...step, text, host: step.host ?? host?.name, calls };
 }
 

@@ -89,7 +89,7 @@ export class MergedLog implements LogSource {
 			throw fatal;
 		}
 		const status = t(
-			'Following {0} of {1} pods while this tab is visible.',
+			'Following {0} of {1} {1|pod|pods} while this tab is visible.',
 			pods.length - errors.length,
 			this.#pods.length,
 		);
@@ -123,7 +123,11 @@ export function mergeSavedLogs(served: SavedCluster, pods: readonly PodSummary[]
 		}
 		addInOrder(buffer, lines);
 		buffer.setStatus(
-			t('The ends of the logs of {0} of {1} pods. The menu of a pod has its whole log.', shown.length, pods.length),
+			t(
+				'The ends of the logs of {0} of {1} {1|pod|pods}. The menu of a pod has its whole log.',
+				shown.length,
+				pods.length,
+			),
 		);
 		return false;
 	};

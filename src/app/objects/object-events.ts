@@ -31,7 +31,7 @@ export async function readObjectEvents(
 export function formatEvents(events: readonly KubeEvent[], formatTime: (ms: number) => string): string[] {
 	const lines = events.slice(0, maxEvents).flatMap(({ reason, type, count, first, last, source, node, message }) => {
 		const when =
-			count > 1 ? t('{0}, {1} times since {2}', formatTime(last), count, formatTime(first)) : formatTime(last);
+			count > 1 ? t('{0}, {1} {1|time|times} since {2}', formatTime(last), count, formatTime(first)) : formatTime(last);
 		const head = [reason, type, when, source && node ? t('{0} on {1}', source, node) : source];
 		const body = wholeMessage(message).match(words) ?? [];
 		return [wholeMessage(head.filter(part => part !== '').join('   ')), ...body.map(line => `    ${line}`), ''];

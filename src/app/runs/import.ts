@@ -46,7 +46,7 @@ export function importFacts(files: readonly ForeignFile[], manifests: readonly C
 	const collected = withoutSecrets({ facts: { ...facts, manifests }, gaps });
 	const notes = [
 		...read.map(({ file, found: { kind } }) => t('Imported {0} ({1}).', file.path, kind)),
-		t('The report uses the modification time of the files because they do not contain the collection time.'),
+		t('The files have no timestamp inside, so the report uses their modification time.'),
 	];
 	return { collected, takenAt, skipVerify, notes, skipped };
 }

@@ -1,5 +1,5 @@
-import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import { showsHealth } from '../../logs/log-doubts.ts';
@@ -35,7 +35,7 @@ function describeLog({ digest, reason }: SetAsideLog): string[] | undefined {
 	switch (reason.kind) {
 		case 'too-old': {
 			const { endedAt, newest } = reason;
-			const age = formatDuration(newest - endedAt);
+			const age = formatRoughly(newest - endedAt);
 			const when = t('Earlier incident: {0} ends at {1}, {2} before the newest input.', name, utcTime(endedAt), age);
 			return [error ? `${when} ${describeOpenError(error)}` : when];
 		}

@@ -1,6 +1,9 @@
 import { isOwnAddress } from '../../base/hosts.ts';
+import { hasSignedAny } from '../../host/analysis/certificates.ts';
 import type { Facts } from '../../model/facts.ts';
+import type { HostState } from '../../model/host.ts';
 import { answersOf } from '../../model/reply.ts';
+import type { Certificate } from '../../model/values.ts';
 import type { StateGroup, StateIdentity } from '../../model/states/kept-state.ts';
 
 export function identifyCluster(facts: Partial<Facts>): StateIdentity {
@@ -15,10 +18,12 @@ export function identifyCluster(facts: Partial<Facts>): StateIdentity {
 	const system = namespaces?.objects.find(({ metadata }) => metadata.name === 'kube-system');
 	const uid = etcdAccess?.statefulSet?.uid ?? system?.metadata.uid;
 	const states = hosts.flatMap(host => ('state' in host ? host.state : []));
+	// With hosts, the CA for etcd is one of their files.
+	const isTrusted = states.length === 0 || answersOf(statuses).length > 0;
 	const authorities = [
 		...(api?.authorities ?? []),
-		...ownCertificates.flatMap(({ use, certificate }) => (use === 'authority' ? certificate : [])),
-		...states.flatMap(({ certificates }) => certificates.flatMap(each => (each.isAuthority && each.certificate) || [])),
+		...ownCertificates.flatMap(({ use, certificate }) => (use === 'authority' && isTrusted ? certificate : [])),
+		...states.flatMap(listUsedAuthorities),
 	];
 	const places = [
 		...(api ? [api.server] : []),
@@ -31,6 +36,12 @@ export function identifyCluster(facts: Partial<Facts>): StateIdentity {
 		authorities: [...new Set(authorities.map(({ subject, notBefore }) => `${subject} ${notBefore}`))],
 		places: [...new Set(places)].slice(0, maxPlaces),
 	};
+}
+
+/** A CA that has signed nothing on its host is a wrong file, and does not make the cluster another one. */
+function listUsedAuthorities(state: HostState): Certificate[] {
+	const used = state.certificates.filter(({ path, isAuthority }) => isAuthority && hasSignedAny(path, state));
+	return used.flatMap(({ certificate }) => certificate ?? []);
 }
 
 /** A node can have an address for each Service. */

@@ -17,7 +17,8 @@ function listWords({ field, before = '', after = '' }: FieldChange): string[] {
 	const [old, present] = [split(before), split(after)];
 	const own = [...old, ...present].filter(word => old.includes(word) !== present.includes(word));
 	const setting = field.replace(/^--/, '').split('.').at(-1) ?? '';
-	return [setting, ...own].filter(word => !commonWord.test(word));
+	// The field of a route is its destination.
+	return [field, setting, ...own].filter(word => !commonWord.test(word));
 }
 
 /** Whether the reason of a failure names what was changed, or its evidence names a setting or a value of the change. */
@@ -27,7 +28,10 @@ export function isNamedBy({ texts }: Pick<Failure, 'texts'>, { subject, differen
 	const text = texts.join('\n').replaceAll('--', ' ');
 	// The name of an object alone is often that of several kinds.
 	const shortName = item.object ? (before && after ? '' : item.object.name) : posix.basename(item.name);
+	// The cause of a missing manifest names its component.
+	const owners = !after && item.name.includes('/manifests/') ? (item.components ?? []) : [];
 	return (
+		owners.some(name => mentions(because, name)) ||
 		[subject, shortName].some(name => !commonWord.test(name) && mentions(because, name)) ||
 		fields.flatMap(listWords).some(word => mentions(text, word))
 	);

@@ -1,5 +1,5 @@
-import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { isOfCluster, seenCluster } from '../../model/cluster-identity.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -22,7 +22,7 @@ export function* checkBackup({ diagnosis, facts, nodeSnapshots }: Upgrade): Gene
 		yield {
 			stage: 'backup',
 			severity: 'info',
-			message: t('Quorum saved a snapshot {0} ago, as {1} on node {2}.', formatDuration(ageOf(onNode)), hostPath, node),
+			message: t('Quorum saved a snapshot {0} ago, as {1} on node {2}.', formatRoughly(ageOf(onNode)), hostPath, node),
 			remedy: t('If it is still there, move it to another machine. Save a new one if the cluster has changed since.'),
 		};
 		return;

@@ -64,7 +64,7 @@ export function* checkHealth(upgrade: Upgrade): Generator<UpgradeResult> {
 			commandLine: findPlace(upgrade.facts)
 				? t('The quorum of etcd. To check it, add `--route exec`.')
 				: t('The quorum of etcd. To check it, add `--ssh` with the control plane nodes, or `--route exec`.'),
-			editor: reason,
+			editor: t('The quorum of etcd. To check it, select "Allow Access to etcd…" on the cluster page.'),
 		});
 		yield hasOnlyApi ? hint : reason;
 	}

@@ -8,7 +8,7 @@ import { lintParsed } from '../../config/lint/lint.ts';
 import { locationOf } from '../../config/parse/location.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
 import { applyPatches, buildPatchedPods } from '../../config/patches/apply-patches.ts';
-import { readPatchDirectory } from '../../config/patches/find-patches.ts';
+import { findPatchDirectory, readPatchDirectory } from '../../config/patches/find-patches.ts';
 import { listPatchSets } from '../../config/patches/patch-sets.ts';
 import { findContainerChanges } from '../../config/upgrade/container-changes.ts';
 import { keepSettingsFix, listCommon } from '../../config/upgrade/keep-settings.ts';
@@ -21,23 +21,23 @@ import { findPodLosses } from '../../kubernetes/analysis/upgrade/node-settings.t
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
-import { describeUnseen, toItem, type Upgrade, type UpgradeResult } from './upgrade.ts';
+import { describeUnseen, locateSite, toItem, type Upgrade, type UpgradeResult } from './upgrade.ts';
 import { findPlace } from '../../procedures/find-place.ts';
 
 /** The settings on the nodes that kubeadm will not write again. */
 export function* checkUndone(upgrade: Upgrade): Generator<UpgradeResult> {
 	const documents = upgrade.files.flatMap(({ configs }) => configs);
-	const directories = new Set(
-		documents
-			.filter(({ kind, isPart }) => !isPart && !kind.includes('Upgrade'))
-			.flatMap(each => readPatchDirectory(each) ?? []),
-	);
-	for (const directory of directories) {
+	const owners = documents.filter(({ kind, isPart }) => !isPart && !kind.includes('Upgrade'));
+	for (const [directory, [owner]] of Map.groupBy(owners, readPatchDirectory)) {
+		if (directory === undefined || !owner) {
+			continue;
+		}
 		yield {
 			stage: 'undone',
 			severity: 'warning',
 			message: t('kubeadm upgrade does not remember the patches in {0}.', directory),
 			remedy: t('Give --patches to the upgrade of each node.'),
+			...locateSite(findPatchDirectory(owner), upgrade),
 		};
 	}
 	yield* upgrade.diagnosis ? checkCluster(upgrade) : checkFiles(upgrade.files, upgrade);

@@ -40,6 +40,7 @@ export default cause({
 			const fault = denial ? 'permission-denied' : error.reason && nameFault(error.reason)?.fault;
 			yield {
 				variant: { fault },
+				about: program,
 				effect: describeEffect(first, namesOf(alike.map(({ log }) => log.node))),
 				because: denial
 					? describeDenial(denial)
@@ -66,7 +67,7 @@ function describeEffect({ log, denial }: LostAccess, nodes: string): string {
 		case 'coredns':
 			return t('CoreDNS on {0} does not learn the names of Services', nodes);
 		default:
-			return t('{0} cannot do its work', denial?.user.split(':').at(-1) ?? log.program);
+			return t('{0} is not working', denial?.user.split(':').at(-1) ?? log.program);
 	}
 }
 

@@ -1,10 +1,12 @@
-import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
+import type { Proposed } from '../../engine/candidate.ts';
 import { cause, type Cause } from '../../engine/cause.ts';
 import { manual } from '../../model/action.ts';
-import type { Explanation } from '../../model/cause.ts';
 import type { Finding } from '../../model/finding.ts';
 import { blockedSymptoms } from '../../model/symptom-checks.ts';
+import { namedOf } from '../../kubernetes/analysis/lookup.ts';
+import { kindAndName } from '../../kubernetes/analysis/managers/manager-words.ts';
 import { ageOf, provenNow } from '../../kubernetes/analysis/time.ts';
 import {
 	canBeNormal,
@@ -55,7 +57,7 @@ function explanationOf(
 	others: readonly Blocker[],
 	{ family, stopped }: Walked,
 	findings: readonly Finding[],
-): Explanation & { readonly explains: readonly Finding[] } {
+): Proposed {
 	const { kind, because, anchor } = blocker;
 	const all = [blocker, ...others];
 	const symptoms = findingsAbout(findings, [family.cluster, ...all.flatMap(({ covers }) => covers)]).filter(
@@ -63,7 +65,7 @@ function explanationOf(
 	);
 	const evidence = [...blocker.evidence, ...others.map(each => t('{0}.', each.because)), ...stopped.map(staleNote)];
 	if (blocker.isWait) {
-		const age = formatDuration(ageOf(provenNow(family.facts), blocker.since) ?? 0);
+		const age = formatRoughly(ageOf(provenNow(family.facts), blocker.since) ?? 0);
 		evidence.unshift(t('There was no progress for {0}. No error is reported, so this step may only be slow.', age));
 	}
 	const explains = [...all.flatMap(each => findReport(each, findings) ?? []), ...symptoms];
@@ -72,21 +74,22 @@ function explanationOf(
 	const effect = effectAt(blocker, severity);
 	const action = [...blocker.action];
 	if (canBeNormal(blocker, severity)) {
-		action.unshift(manual(t('Wait as long as this step usually takes with your provider. Go on only after that.')));
+		action.unshift(manual(t('Wait as long as this step usually takes with your provider. Continue only after that.')));
 	}
-	return { effect, because, evidence, action, impact, layer: 'workloads', explains, ...(anchor && { anchor }) };
+	const about = kindAndName(namedOf(blocker.object));
+	return { about, effect, because, evidence, action, impact, layer: 'workloads', explains, ...(anchor && { anchor }) };
 }
 
 export default [
 	/** A Cluster refers to a template, ClusterClass, Secret, control plane or infrastructure that does not exist. */
-	causeOf({ kind: 'missing', id: 'cluster-api/object-missing', title: 'Object that a Cluster needs does not exist' }),
+	causeOf({ kind: 'missing', id: 'cluster-api/object-missing', title: 'Object that a Cluster needs is missing' }),
 	/** An object is paused while a change waits for it. */
-	causeOf({ kind: 'pause', id: 'cluster-api/pause-holds-back', title: 'Pause holds back changes of a Cluster' }),
+	causeOf({ kind: 'pause', id: 'cluster-api/pause-holds-back', title: 'Pause is blocking Cluster changes' }),
 	/** Workers have a Kubernetes version that the control plane does not allow. */
 	causeOf({
 		kind: 'version',
 		id: 'cluster-api/worker-version',
-		title: 'Worker version does not fit the control plane',
+		title: 'Worker version is incompatible with the control plane',
 	}),
 	/** More Machines are unhealthy than their MachineHealthCheck allows, so it replaces none. */
 	causeOf({ kind: 'unhealthy', id: 'cluster-api/too-many-unhealthy', title: 'Too many Machines are unhealthy' }),
@@ -94,10 +97,10 @@ export default [
 	causeOf({
 		kind: 'replacement',
 		id: 'cluster-api/machines-replaced',
-		title: 'New Machines are replaced again and again',
+		title: 'New Machines keep being replaced',
 	}),
 	/** A deletion waits for a drain, a hook or a finalizer. */
-	causeOf({ kind: 'deletion', id: 'cluster-api/deletion-waits', title: 'Deletion of a Cluster or Machine waits' }),
+	causeOf({ kind: 'deletion', id: 'cluster-api/deletion-waits', title: 'Deletion is blocked' }),
 	/** A condition or a repeated event reports an error, or an object makes no progress. */
-	causeOf({ kind: 'not-ready', id: 'cluster-api/object-not-ready', title: 'Object of a Cluster is not ready' }),
+	causeOf({ kind: 'not-ready', id: 'cluster-api/object-not-ready', title: 'Cluster API object is not ready' }),
 ];

@@ -44,14 +44,17 @@ export default cause({
 			const name = inWords(controller);
 			yield {
 				effect: isCoreController(controller)
-					? t('Cluster API does not manage any Cluster')
-					: t('A provider of Cluster API does not work'),
+					? t('Cluster API is not managing any Cluster')
+					: t('A Cluster API provider is not working'),
 				because: isOff
 					? t('its controller, {0}, is scaled to 0 replicas', name)
 					: t('its controller, {0}, has no ready pod{1}', name, state && ` (${wholeMessage(state)})`),
 				evidence: [
 					staleNote(controller),
-					t('{0} Clusters need this controller. Their running nodes do not.', clusters.length),
+					t(
+						'{0} {0|Cluster needs|Clusters need} this controller. {0|Its|Their} running nodes do not.',
+						clusters.length,
+					),
 					...dependents.links.slice(0, 1),
 				],
 				action: isOff ? [startStep(controller)] : repairSteps(controller, failing, status?.ended !== undefined),
@@ -93,7 +96,7 @@ function repairSteps(controller: KubeObject, pod: KubeObject | undefined, hasEnd
 	}
 	const { name, namespace = '' } = controller.metadata;
 	return [
-		{ kind: 'run', text: t('Read why its pod does not run.'), calls },
+		{ kind: 'run', text: t('Find out why its pod is not running.'), calls },
 		manual(t('Fix that. If it began with a change of the Deployment, undo the change.'), {
 			calls: [kubectl(`--namespace=${namespace}`, 'rollout', 'undo', `deployment/${name}`)],
 			warning: t('Do not undo an upgrade of Cluster API in this way: its definitions are already newer.'),

@@ -38,7 +38,7 @@ interface UndoneWork {
 /** The controller manager runs, but Deployments get no pods, or Services with ready pods get no endpoints. */
 export default cause({
 	id: 'kubernetes/controller-idle',
-	title: 'Controller does not do its work',
+	title: 'Not creating its objects',
 	needs: ['now'],
 	uses: [...dependencyFacts, ...roleRepairFacts],
 	acceptsPartial: true,
@@ -63,10 +63,11 @@ export default cause({
 		const sign = explains.find(({ check }) => check === 'kubernetes/pods-not-created');
 		yield {
 			...(lost && { variant: { fault: 'permission-denied' } }),
+			about: t('{0} controller', kind),
 			effect,
 			because: lost
 				? t('the {0} controller has lost its permissions: {1}', kind, lost.reason)
-				: t('the {0} controller of kube-controller-manager does not create them', kind),
+				: t('the {0} controller in kube-controller-manager is not creating them', kind),
 			evidence: sign ? [sign.message, ...links] : links,
 			action: lost ? withRetry(lost.steps, facts, idle.map(namedOf), facts.now) : [inspect],
 			impact: 'workloads',

@@ -38,7 +38,7 @@ const lost = 'kubernetes/leader-lost';
  */
 export default cause({
 	id: 'kubernetes/controller-stopped',
-	title: 'Scheduler or controller manager does not work',
+	title: 'Scheduler or controller manager is not working',
 	needs: ['now'],
 	uses: [...dependencyFacts, 'leases', 'podLogs', 'apiServerHealth'],
 	acceptsPartial: true,
@@ -72,6 +72,7 @@ export default cause({
 			const isOwn = ({ check, anchor }: Finding): boolean =>
 				ofPod.includes(check) && anchor?.kind === 'flag' && anchor.component === name;
 			yield {
+				about: name,
 				effect:
 					!areBarePods(workloads) && !isManager
 						? t('Pods of {0} are not scheduled', workloadsInWords(workloads))
@@ -113,11 +114,11 @@ type Reason = Pick<Explanation, 'because' | 'evidence' | 'action' | 'anchor'>;
 function reasonOf(facts: Partial<Facts>, name: string, hasLostLease: boolean): Reason {
 	if (!name.startsWith('kube-')) {
 		const action = [manual(t('Start that scheduler, or remove schedulerName from the pod templates.'))];
-		return { because: t('no scheduler with the name {0} handles them', name), evidence: [], action };
+		return { because: t('no scheduler named {0} is handling them', name), evidence: [], action };
 	}
 	const pods = controlPlanePods(facts.pods?.objects ?? [], name);
 	const hosts = facts.nodes?.objects.filter(isControlPlane).map(({ metadata }) => metadata.name) ?? [];
-	const inspect = diagnoseHosts(t('Find out why {0} does not work.', name), hosts);
+	const inspect = diagnoseHosts(t('Find out why {0} is not working.', name), hosts);
 	const anchor = flagAnchor(name);
 	const [first] = pods;
 	if (first && !pods.some(isPodReady)) {
@@ -129,7 +130,7 @@ function reasonOf(facts: Partial<Facts>, name: string, hasLostLease: boolean): R
 	return {
 		because: hasLostLease
 			? t('{0} has stopped: no instance renews its lease', name)
-			: t('{0} does not handle them', name),
+			: t('{0} is not handling them', name),
 		evidence: [],
 		action: hosts.length > 0 ? [inspect, start] : [start],
 		anchor,

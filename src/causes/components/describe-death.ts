@@ -9,7 +9,7 @@ export function describeDeath(name: string, death: Death): { readonly because: s
 	if (signal === undefined) {
 		return {
 			because: t('{0} exited with code {1}', name, exitCode),
-			advice: t('Read the last lines that it printed, also on standard error. Fix what they say, then start it again.'),
+			advice: t('Read its last lines of output, including stderr. Fix the error, then start it again.'),
 		};
 	}
 	if (signal === 'SIGILL') {

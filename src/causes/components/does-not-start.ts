@@ -28,13 +28,16 @@ import { installationOf } from '../../procedures/find-installation.ts';
 
 const manifestRefused = (): Variant => ({
 	id: 'config/manifest-refused',
-	title: t('Component fails because of an error in its manifest'),
+	title: t('Error in the static pod manifest'),
 });
-const etcdExits = (): Variant => ({ id: 'kubernetes/etcd-exits', title: t('etcd does not work on a node') });
-const componentExits = (): Variant => ({ id: 'kubernetes/component-exits', title: t('Control plane component exits') });
+const etcdExits = (): Variant => ({ id: 'kubernetes/etcd-exits', title: t('etcd is not working') });
+const componentExits = (): Variant => ({
+	id: 'kubernetes/component-exits',
+	title: t('Control plane component keeps exiting'),
+});
 const componentIdle = (): Variant => ({
 	id: 'kubernetes/component-idle',
-	title: t('Control plane component runs, but does not work'),
+	title: t('Running, but not working'),
 });
 
 type Found = Proposed<ManualStep>;
@@ -43,7 +46,7 @@ type EtcdFacts = MemberFacts & Partial<Facts>;
 /** A component of the control plane does not run, keeps ending or does no work, and its manifest, its log or an event shows why. */
 export default manualCause({
 	id: 'kubernetes/component-exits',
-	title: 'Control plane component exits',
+	title: 'Control plane component keeps exiting',
 	variants: () => [manifestRefused(), etcdExits(), componentExits(), componentIdle()],
 	needs: ['now'],
 	uses: [
@@ -95,11 +98,12 @@ function explainByFile(
 	const { message, remedy, anchor, location } = error.finding;
 	const own = [error, ...errors.filter(({ refusedBy }) => refusedBy !== undefined)].map(({ finding }) => finding);
 	return {
+		about: t('{0} on {1}', component, node),
 		breaks: [{ program: component, node }],
 		because:
 			error.refusedBy === 'peers'
 				? t('a certificate of {0} on {1} has expired or is not valid yet', component, node)
-				: t('{0} on {1} does not start: {2}', component, node, firstSentence(message)),
+				: t('{0} on {1} cannot start: {2}', component, node, firstSentence(message)),
 		evidence: [...new Set(own.map(each => each.message))],
 		action: withVote([manual(remedy)], stopped, facts),
 		impact: impactOf(stopped, facts),
@@ -127,6 +131,7 @@ function explainMember(
 	return {
 		...proposed,
 		variant: { ...etcdExits(), ...name },
+		about: t('{0} on {1}', component, node),
 		breaks: [{ program: component, node }],
 		impact: impactOf(stopped, facts),
 		action: steps,
@@ -182,7 +187,7 @@ function withVote(steps: readonly ManualStep[], { member }: StoppedComponent, fa
 	const warning =
 		state && state.reads !== 'work'
 			? t(
-					'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
+					'Do not restore a snapshot yet. Do not start any member with an empty data directory: its vote can lose acknowledged writes.',
 				)
 			: undefined;
 	const members = listed && [listedMember(listed)];

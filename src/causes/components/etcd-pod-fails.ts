@@ -21,7 +21,7 @@ const podDown = 'kubernetes/etcd-pod-down';
  */
 export default manualCause({
 	id: 'kubernetes/etcd-pod-fails',
-	title: 'etcd does not run in a pod of its StatefulSet',
+	title: 'etcd pod of a StatefulSet is not running',
 	needs: ['etcdAccess', 'pods'],
 	uses: ['podLogs', 'kubeEvents', 'statuses', 'memberLists', 'linearizableReads'],
 	explains: [podDown, ...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count'],
@@ -60,7 +60,12 @@ export default manualCause({
 			const names = namesOf(others.map(({ member }) => member.name));
 			const effect = isLost
 				? t('The etcd of {0} is down', labelOfSet(set))
-				: t('{0} of {1} pods of {2} are ready', set.members.length - down.length, set.members.length, labelOfSet(set));
+				: t(
+						'{0} of {1} {1|pod|pods} of {2} {0|is|are} ready',
+						set.members.length - down.length,
+						set.members.length,
+						labelOfSet(set),
+					);
 			yield {
 				...((reads === 'unknown' || isUnserved) && { effect }),
 				because: others.length === 0 ? because : t('{0} (also {1})', because, names),

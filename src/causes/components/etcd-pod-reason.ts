@@ -157,12 +157,12 @@ function reasonWithoutRule(
 	if (state === 'crashing' && !(isStopped && (probe !== undefined || (container && isRunning(container))))) {
 		return {
 			because: t(
-				'{0} keeps ending: {1}',
+				'{0} keeps exiting: {1}',
 				who,
 				lastError === undefined ? endWords(container?.ended) : clause(lastError),
 			),
 			evidence,
-			action: [readLog, editStep(set, t('Correct what the log names.')), ...replaceSteps(down, set)],
+			action: [readLog, editStep(set, t('Fix the error in the log.')), ...replaceSteps(down, set)],
 		};
 	}
 	return {
@@ -186,7 +186,7 @@ function correct(
 	readLog: ManualStep,
 ): ManualStep[] {
 	if (layer === 'setup') {
-		return [editStep(set, remedy ?? t('Correct what the log names.'))];
+		return [editStep(set, remedy ?? t('Fix the error in the log.'))];
 	}
 	return [readLog, manual(remedy ?? noPlanText())];
 }

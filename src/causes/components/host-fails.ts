@@ -1,4 +1,6 @@
 import { hostOf, isLoopback } from '../../base/hosts.ts';
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
@@ -57,7 +59,7 @@ import { gatherKnowledge } from './known-values.ts';
  */
 export default cause({
 	id: 'host/component-fails',
-	title: 'Log of a component shows why it fails',
+	title: 'Failing with an error in its log',
 	variants: hostVariants,
 	needs: ['hosts'],
 	uses: [
@@ -280,7 +282,7 @@ function describeFault(
 	alike: readonly HostExplanation[],
 	all: readonly HostExplanation[],
 	facts: Partial<Facts>,
-): Pick<Proposed, 'evidence' | 'action' | 'impact' | 'effect' | 'layer'> {
+): Pick<Proposed, 'about' | 'evidence' | 'action' | 'impact' | 'effect' | 'layer'> {
 	const [first] = alike;
 	const { idle, ...effect } = findHostEffect(alike, all, facts);
 	const others = idle.length > 0 ? listSameFlags(alike, machinesOf(facts.hosts ?? [])) : [];
@@ -293,6 +295,7 @@ function describeFault(
 	);
 	const approval = adviseApproval(first ? findRequests(first, facts) : []);
 	return {
+		about: nameFailing(alike),
 		...(first && { layer: first.layer }),
 		...effect,
 		evidence: [...(approval?.evidence ?? []), ...new Set(joinSameSentences(evidence)), ...listOtherPlaces(alike)],
@@ -300,6 +303,15 @@ function describeFault(
 			? [...alike.flatMap(each => each.beforeReplacement ?? []), ...replacement(first, facts)]
 			: (approval?.action ?? [...joinSteps(alike), ...others]),
 	};
+}
+
+/** The hosts, and the file or else the component, if that is the same on all. */
+function nameFailing(alike: readonly HostExplanation[]): string {
+	const hosts = namesOf(alike.map(({ machine }) => machine.name));
+	const [program, ...others] = new Set(
+		alike.flatMap(each => each.files?.map(path => path.slice(path.lastIndexOf('/') + 1)) ?? [each.program]),
+	);
+	return program === undefined || others.length > 0 ? hosts : t('{0} on {1}', program, hosts);
 }
 
 /** These report the state or the log of one component. */

@@ -41,7 +41,7 @@ const maxForeignLength = 500;
 /** A message in a log shows why its program stopped or keeps failing. */
 export default manualCause({
 	id: 'log/member-exits',
-	title: 'Log shows what failed',
+	title: 'Error in the log',
 	needs: ['logs'],
 	explains: [...logChecks.map(({ id }) => id), 'kubernetes/pod-not-healthy', 'etcd/member-unreachable'],
 	uses: ['etcdAccess', 'hosts', 'disks', 'statuses', 'memberLists', 'nodes'],
@@ -63,6 +63,8 @@ export default manualCause({
 			const source = logs.length > 1 ? `${nameOfLog(each.log.document)}: ` : '';
 			const proposed: Proposed<ManualStep> = {
 				variant: { ...name },
+				// A command only reports what has failed elsewhere.
+				about: [...commands, 'capi'].includes(each.log.program ?? '') ? undefined : each.log.program,
 				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [
 					`${source}${quoteLine(line, each.log.program === undefined ? maxForeignLength : undefined)}`,

@@ -33,7 +33,7 @@ function withoutWrappers(text: string): string {
 /** A log ends with a fatal error that no rule explains, or with the report that its process has died. */
 export default manualCause({
 	id: 'log/process-ended',
-	title: 'Component exits with an error',
+	title: 'Exited with an error',
 	needs: ['logs'],
 	explains: ['log/start-refused', 'log/other-errors', 'etcd/member-unreachable'],
 	uses: ['statuses', 'memberLists'],
@@ -54,6 +54,7 @@ export default manualCause({
 				const died = death && describeDeath(name, death);
 				const advice = died?.advice ?? (isCutLine(text) ? askForWholeLines() : own[0].remedy);
 				const proposed: Proposed<ManualStep> = {
+					about: writer.program ?? writer.name,
 					because: died?.because ?? t('{0} stopped: {1}', name, wholeMessage(withoutWrappers(text)).replace(/\.$/, '')),
 					evidence: [text, ...(died ? quoteErrorBefore(log, text) : [])],
 					action: warnOfEmptyStart(text, [manual(advice)]),

@@ -66,7 +66,10 @@ export function withEffectsOfExit(
 		leadsTo: ['etcd/member-down'],
 		...(isQuorumLost && {
 			impact: 'outage',
-			evidence: [...proposed.evidence, t('Another member misses it, and has no quorum. Keep the data of all members.')],
+			evidence: [
+				...proposed.evidence,
+				t('Another member cannot reach it and has no quorum. Keep the data of all members.'),
+			],
 		}),
 	};
 }

@@ -14,7 +14,7 @@ import { reachCluster } from '../../procedures/reach-cluster.ts';
  */
 export default manualCause({
 	id: 'kubernetes/api-server-silent',
-	title: 'API server does not respond',
+	title: 'API server is not responding',
 	needs: ['apiServerHealth'],
 	explains: ['kubernetes/api-server-not-ready'],
 	isFallback: true,
@@ -23,13 +23,13 @@ export default manualCause({
 			const isUnconnected = silence.isUnconnected === true;
 			const stopped = isStopped(place, isUnconnected) && {
 				variant: { id: 'kubernetes/api-server-silent', title: t('Local cluster is not running') },
-				effect: t('The API server does not respond'),
+				effect: t('The API server is not responding'),
 				because: t('the {0} is not running', nameLocalCluster(place)),
 				isFallback: false,
 				isPointer: false,
 			};
 			yield {
-				because: t('the API server does not respond'),
+				because: t('the API server is not responding'),
 				evidence: [silence.reason],
 				action: reachCluster(place, isUnconnected),
 				impact: 'outage',
@@ -39,11 +39,11 @@ export default manualCause({
 		} else if (silence) {
 			const endpoints = silence.etcdUrls.join(',') || 'URLS';
 			yield {
-				because: t('the API server does not respond'),
+				because: t('the API server is not responding'),
 				evidence: [silence.reason],
 				action: [
 					diagnoseHosts(
-						t('Find the first part of the control plane that fails. Do not restore a snapshot yet.'),
+						t('Diagnose the control plane nodes to find what is failing. Do not restore a snapshot yet.'),
 						silence.etcdUrls.map(hostOf),
 					),
 					manual(t('Check the network path from this machine to the API server, such as a VPN or a load balancer.')),

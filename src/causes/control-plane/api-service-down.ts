@@ -16,7 +16,7 @@ import { onObject, shortName } from '../../kubernetes/steps/object-steps.ts';
  */
 export default cause({
 	id: 'kubernetes/api-service-down',
-	title: 'Server of an aggregated API does not work',
+	title: 'Aggregated API is not available',
 	needs: ['apiServices', 'now'],
 	uses: [...dependencyFacts, 'podLogs'],
 	acceptsPartial: true,
@@ -41,6 +41,7 @@ export default cause({
 			const stuck = stuckIn([...keys]);
 			const isGone = facts.services !== undefined && conditionOf(first, 'Available')?.reason === 'ServiceNotFound';
 			yield {
+				about: groups,
 				effect: stuck ?? t('Requests to an aggregated API fail'),
 				because: t('the API {0} is not available: {1}', groups, fault.reason),
 				evidence: [...fault.evidence, ...links.slice(0, 1)],

@@ -11,7 +11,7 @@ import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
  */
 export default manualCause({
 	id: 'kubernetes/control-plane-down',
-	title: 'Control plane of a node does not run',
+	title: 'Control plane is not running on a node',
 	needs: ['podLogs'],
 	uses: ['pods', 'hosts'],
 	acceptsPartial: true,
@@ -24,14 +24,14 @@ export default manualCause({
 			const hasEtcd = logs.some(({ container }) => container === 'etcd');
 			yield {
 				because: hasEtcd
-					? t('etcd or the API server on {0} does not run', node)
+					? t('etcd or the API server on {0} is not running', node)
 					: t('the kubelet on {0} cannot reach the API server', node),
 				evidence: [
 					hasEtcd
 						? t('The kubelet on {0} responds, but cannot reach the API server on its node.', node)
 						: t('The kubelet on {0} responds, but cannot check permissions.', node),
 				],
-				action: [diagnoseHosts(t('Find the first part of the node that fails.'), [node])],
+				action: [diagnoseHosts(t('Diagnose the node to find what is failing.'), [node])],
 				impact: 'redundancy',
 				isPointer: true,
 				misses: [{ program: 'kube-apiserver', node }],

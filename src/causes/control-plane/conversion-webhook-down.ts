@@ -17,7 +17,7 @@ import { onObject } from '../../kubernetes/steps/object-steps.ts';
  */
 export default cause({
 	id: 'kubernetes/conversion-webhook-down',
-	title: 'Conversion webhook does not work',
+	title: 'Conversion webhook is not working',
 	needs: ['customResourceDefinitions', 'services', 'endpointSlices', 'now'],
 	uses: [...dependencyFacts, 'podLogs', 'storageReads'],
 	acceptsPartial: true,

@@ -15,7 +15,7 @@ const nearQuota = 'kubernetes/storage-near-quota';
  */
 export default manualCause({
 	id: 'kubernetes/provider-limit',
-	title: 'Database fills the limit of the provider',
+	title: "Database is near the provider's size limit",
 	needs: ['etcdAccess', 'apiServerMetrics'],
 	explains: [nearQuota, 'kubernetes/events-fill-storage', 'kubernetes/many-objects'],
 	*find({ etcdAccess, apiServerMetrics }, findings) {

@@ -64,7 +64,7 @@ export default cause({
 			effect:
 				serving.length > 0
 					? t('The API server on {0} serves and accepts other data than {1}', where, rest)
-					: t('{0} has other data than {1}', where, rest),
+					: t('the data on {0} differs from {1}', where, rest),
 			because: t('its etcd has formed a cluster of its own, as after a restore on only that node'),
 			evidence: [
 				...signs.map(({ message }) => message),

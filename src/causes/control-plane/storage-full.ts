@@ -1,6 +1,6 @@
 import { formatBytes } from '../../base/bytes.ts';
-import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { askForSpaceAccess } from '../../etcd/steps/space-steps.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -16,7 +16,7 @@ import { quotasOfPods } from '../../kubernetes/analysis/workloads/quota.ts';
  */
 export default manualCause({
 	id: 'etcd/space-used-up',
-	title: 'Database fills its space quota',
+	title: 'Database is filling its space quota',
 	needs: ['pods', 'now'],
 	uses: [...runningLogFacts, 'statuses', 'health', 'leases', 'apiServerHealth'],
 	explains: [
@@ -75,6 +75,6 @@ function describeStall({ leases, pods, apiServerHealth, now = 0 }: Partial<Facts
 	const ageMs = (leases?.readAt ?? now) - renewedAt;
 	const reads = apiServerHealth?.readyz.ok === true && !pods?.cached;
 	return reads && renewedAt > 0 && ageMs > stallMs
-		? t('No lease was renewed for {0}.', formatDuration(ageMs))
+		? t('No lease was renewed for {0}.', formatRoughly(ageMs))
 		: undefined;
 }

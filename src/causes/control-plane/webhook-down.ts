@@ -36,7 +36,7 @@ type WebhookFacts = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'bundleCert
  */
 export default cause({
 	id: 'kubernetes/webhook-down',
-	title: 'Admission webhook does not work',
+	title: 'Admission webhook is not working',
 	isProved: true,
 	needs: ['validatingWebhookConfigurations', 'mutatingWebhookConfigurations', 'now'],
 	uses: [...dependencyFacts, 'podLogs', 'bundleCertificates'],
@@ -66,6 +66,7 @@ export default cause({
 			// The messages of a Service are more exact than those of the check.
 			const evidence = fault.evidence.length > 0 ? fault.evidence : links.slice(0, 1);
 			yield {
+				about: names,
 				effect:
 					workloads.length > 0
 						? t('{0} cannot create pods', workloadsInWords(workloads))

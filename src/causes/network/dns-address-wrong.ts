@@ -22,7 +22,7 @@ const wrongAddress = 'kubernetes/address-without-service';
 /** The kubelet gives its pods a DNS server that does not exist. It explains the pods on that node that end with a failed lookup. */
 export default manualCause({
 	id: 'kubernetes/dns-address-wrong',
-	title: 'Pods get a wrong address for DNS',
+	title: 'Pods get the wrong DNS address',
 	isProved: true,
 	needs: ['services', 'pods', 'now'],
 	uses: [...dependencyFacts, ...dnsFacts, 'hosts', 'podLogs'],

@@ -13,7 +13,7 @@ import { podsFaultOf } from '../../kubernetes/analysis/backend-fault.ts';
  */
 export default cause({
 	id: 'kubernetes/dns-down',
-	title: 'Cluster DNS does not work',
+	title: 'Cluster DNS is not working',
 	isProved: true,
 	needs: ['deployments', 'daemonSets', 'pods', 'now'],
 	uses: [...dependencyFacts, 'podLogs', 'kubeadmConfig'],

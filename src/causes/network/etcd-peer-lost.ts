@@ -29,7 +29,7 @@ const lost = 'kubernetes/etcd-peer-lost';
  */
 export default manualCause({
 	id: 'kubernetes/etcd-peer-lost',
-	title: 'Members of etcd cannot connect to a peer',
+	title: 'etcd members cannot connect to a peer',
 	needs: ['pods'],
 	uses: lostPeerFacts,
 	acceptsPartial: true,
@@ -45,7 +45,7 @@ export default manualCause({
 			const onNode = findings.filter(each => each.check !== lost && nodes.some(node => aboutNode(each, node)));
 			yield {
 				...reason,
-				...(peer.isAgreed && { effect: t('A member of etcd is missing') }),
+				...(peer.isAgreed && { effect: t('etcd member is missing') }),
 				evidence: [
 					...peer.reports.map(each => t('Log of {0}: {1}', each.witness.pod.name, wholeMessage(each.error.text))),
 					...(peer.hasNoPod
@@ -144,14 +144,14 @@ function explainConnection(peer: LostPeer): Reason {
 	if (isAgreed && !runs && isAlways(peer, 'refused')) {
 		return {
 			because: t('{0} is not running', name),
-			...diagnose(t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', name), [own]),
+			...diagnose(t('Find out why {0} stopped, and fix that first.', name), [own]),
 			// Its host replies, but a kubelet can depend on the API server of its own node.
 			leadsTo: ['kubernetes/kubelet-stopped'],
 		};
 	}
 	const text = t('Find out whether etcd runs on these hosts, and why the connections fail.');
 	if (isAgreed && isSilent) {
-		return { because: t('{0} does not respond', name), ...diagnose(text, [own]) };
+		return { because: t('{0} is not responding', name), ...diagnose(text, [own]) };
 	}
 	const withPeers = (places: readonly string[]): Reason => ({
 		because: describe(namesOf(places)),

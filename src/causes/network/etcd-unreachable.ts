@@ -26,11 +26,11 @@ export default manualCause({
 				shellCommand(['quorum', 'diagnose', '--endpoints', findEtcdUrls(facts).join(',') || 'URLS']),
 			);
 			yield {
-				effect: t('The API server responds, but is not ready'),
+				effect: t('The API server is not ready'),
 				because: t('it cannot reach etcd'),
 				evidence,
 				action: [
-					diagnoseHosts(t('Find out why etcd does not respond.'), findEtcdHosts(facts)),
+					diagnoseHosts(t('Find out why etcd is not responding.'), findEtcdHosts(facts)),
 					// In a local or a managed cluster, these are not reachable from the user's machine.
 					...(findPlace(facts) ? [] : [manual(byUrls)]),
 					recoverIfGone(),

@@ -11,7 +11,7 @@ import { hasStopped } from '../components/stopped-members.ts';
 /** The log of an etcd member shows that it has lost its peers and has no leader, but not why. */
 export default manualCause({
 	id: 'log/peers-lost',
-	title: 'Member is alone',
+	title: 'Member has lost its peers',
 	needs: ['logs'],
 	explains: [...symptoms, 'log/tls-refused', 'log/other-errors'],
 	isFallback: true,

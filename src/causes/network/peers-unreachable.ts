@@ -87,6 +87,6 @@ function listMissed({ log, peers }: View, alike: readonly View[]): Component[] {
 function describeOthers(views: readonly View[], first: string): string[] {
 	return [...Map.groupBy(views, ({ because }) => because)].map(([because, alike]) => {
 		const files = namesOf(alike.map(({ file }) => file));
-		return because === first ? t('The same is in {0}.', files) : t('In {0}: {1}.', files, because);
+		return because === first ? t('The same error is in {0}.', files) : t('In {0}: {1}.', files, because);
 	});
 }

@@ -49,7 +49,7 @@ type ObjectFacts = Partial<Facts> & Pick<Facts, 'now'>;
  */
 export default cause({
 	id: 'kubernetes/pod-network-down',
-	title: 'Pod network does not work',
+	title: 'Pod network is not working',
 	needs: ['pods', 'nodes', 'now'],
 	uses: [...dependencyFacts, 'podLogs', 'hosts', 'kubeadmConfig'],
 	acceptsPartial: true,
@@ -95,8 +95,8 @@ function* agentFaults(facts: ObjectFacts): Generator<NetworkFault> {
 			yield {
 				idle: isProxy ? t('Services are not updated on {0}', where) : t('New pods get no network on {0}', where),
 				because: isProxy
-					? t('kube-proxy fails: {0}', fault.reason)
-					: t('the network plugin {0} fails on {1}: {2}', name, where, fault.reason),
+					? t('kube-proxy is failing: {0}', fault.reason)
+					: t('the network plugin {0} is failing on {1}: {2}', name, where, fault.reason),
 				evidence: fault.evidence,
 				action: fault.steps,
 				broken: pods,
@@ -115,7 +115,7 @@ function* pluginFaults(facts: ObjectFacts): Generator<NetworkFault> {
 	if (first) {
 		yield {
 			idle: t('New pods get no network'),
-			because: t('no network plugin works on {0}', namesOf(names)),
+			because: t('no network plugin is working on {0}', namesOf(names)),
 			evidence: [
 				t('{0}: {1}', first.metadata.name, wholeMessage(networkFailureOf(first) ?? '')),
 				...describeConfiguration(facts, first.metadata.name),
@@ -173,14 +173,14 @@ function explainPluginError({ message }: Stall, names: readonly string[], facts:
 	const known = explainPodError(message);
 	return {
 		because: known
-			? t('the network plugin fails on {0}: {1}', namesOf(names), known.because)
-			: t('the network plugin fails on {0}', namesOf(names)),
+			? t('the network plugin is failing on {0}: {1}', namesOf(names), known.because)
+			: t('the network plugin is failing on {0}', namesOf(names)),
 		evidence: [],
 		action: [
 			...(known?.steps(installationOf(facts)) ?? [
 				manual(t('Fix what the message reports, in the network plugin or in /etc/cni/net.d.')),
 			]),
-			diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
+			diagnoseHosts(t('Diagnose the node to find what is failing.'), names.slice(0, 10)),
 		],
 	};
 }
@@ -227,8 +227,8 @@ function* lostSandboxFaults(facts: ObjectFacts): Generator<NetworkFault> {
 	if (first && pods.length >= minLostPods) {
 		yield {
 			idle: t('New pods get no network'),
-			because: t('no pod on {0} has got its network back', namesOf(names)),
-			evidence: [t('{0} pods have lost their sandbox. Only pods in the network of the host run there.', pods.length)],
+			because: t('no pod on {0} has regained its network', namesOf(names)),
+			evidence: [t('{0} pods have lost their sandbox. Only pods with hostNetwork are running there.', pods.length)],
 			action: [
 				manual(t('Check that the network plugin is installed and runs. The events of a pod show its error.'), {
 					calls: [kubectl('get', 'daemonsets', '--all-namespaces'), onObject('describe', first)],

@@ -34,7 +34,7 @@ interface Ending {
 /** The log of etcd shows that its disk stalls again and again. It is urgent if the control plane restarts meanwhile, with no fault of its own. */
 export default manualCause({
 	id: 'host/disk-stalls',
-	title: 'Disk of etcd stalls',
+	title: 'etcd disk is stalling',
 	needs: ['hosts'],
 	uses: [...dependencyFacts, 'podLogs'],
 	explains: ['host/disk-stalls'],
@@ -63,7 +63,9 @@ export default manualCause({
 		const components = [...new Set(hit.map(({ component }) => component))];
 		const pods = hit.flatMap(({ pod }) => pod ?? []);
 		const effect =
-			pods.length < hit.length ? t('Components of the control plane restart') : t('Controllers lose their leases');
+			pods.length < hit.length
+				? t('Control plane components are restarting')
+				: t('Controllers are losing their leases');
 		const longest = formatDuration(Math.max(...stalls.map(({ episode }) => episode.longestMs ?? 1000)));
 		const { origin } = worst.episode;
 		yield {
@@ -76,7 +78,7 @@ export default manualCause({
 					? [t('Several members are affected, so they may share their storage or their host.')]
 					: []),
 			],
-			action: [manual(t('Find out what else uses the disk, and move etcd to an SSD of its own.'))],
+			action: [manual(t('Find out what else uses the disk, and move etcd to a dedicated SSD.'))],
 			impact: hit.length > 0 ? 'workloads' : 'load',
 			layer: 'host',
 			location: origin && locateLine(origin),

@@ -21,6 +21,7 @@ import { runsEtcd } from '../../kubernetes/analysis/nodes.ts';
 import { acceptsWrites } from '../../kubernetes/analysis/state.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual, onHost, type ManualStep } from '../../model/action.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
@@ -57,7 +58,7 @@ export default manualCause({
 		if (late.length > 1 && 2 * late.length > nodes.objects.length && !(facts.leases && acceptsWrites(facts))) {
 			return;
 		}
-		const lead = t('If the kubelet does not run after that is fixed, start it.');
+		const lead = t('If the kubelet is still down, start it.');
 		const symptoms = findings.filter(({ check }) => nodeSymptoms.includes(check));
 		const refusing = podLogs.filter(({ lines }) => lines.some(isAuthorizationError)).map(log => nodeOfLog(log, pods));
 		const running = late.filter(
@@ -83,20 +84,28 @@ export default manualCause({
 			const names = group.map(({ metadata }) => metadata.name);
 			const hosts = chooseHosts(group);
 			const ready = group[0] && conditionOf(group[0], 'Ready');
+			const silentMs = ready?.status === 'Unknown' ? (facts.now ?? NaN) - Date.parse(ready.lastTransitionTime) : NaN;
 			const dependents = dependentsOf(facts, findings, group);
 			const workloads = stoppedBy(facts, group, dependents.workloads);
 			const own = symptoms.filter(finding => names.some(each => aboutNode(finding, each)));
 			yield {
 				...(!areBarePods(workloads) && { effect: t('Pods of {0} are missing', workloadsInWords(workloads)) }),
+				about: namesOf(names),
 				because: describeSilence(names),
 				evidence: [
-					ready?.status === 'Unknown' && ready.lastTransitionTime !== ''
-						? t('Its last report was before {0}. Containers on the node may still run.', ready.lastTransitionTime)
-						: t('It does not renew its lease. Containers on the node may still run.'),
+					silentMs >= 0
+						? t(
+								'It has been silent for at least {0}. Containers on the node may still be running.',
+								formatRoughly(silentMs),
+							)
+						: t('It is not renewing its lease. Containers on the node may still be running.'),
 					...dependents.links,
 				],
 				action: [
-					diagnoseHosts(t('Find out why: the kubelet may have stopped, or may not reach the API server.'), hosts),
+					diagnoseHosts(
+						t('Find out why: the kubelet may have stopped, or may be unable to reach the API server.'),
+						hosts,
+					),
 					...hosts.map(host =>
 						manual(lead, {
 							host,
@@ -125,9 +134,12 @@ function pointToRunning(nodes: readonly KubeObject[], symptoms: readonly Finding
 	return {
 		because: describeSilence(names),
 		evidence: [
-			t('The kubelet still returns logs on {0}, so it runs. It may not reach its API server.', namesOf(names)),
+			t(
+				'The kubelet on {0} still returns logs, so it is running. It may be unable to reach its API server.',
+				namesOf(names),
+			),
 		],
-		action: [diagnoseHosts(t('Find the first part of the node that fails.'), chooseHosts(nodes))],
+		action: [diagnoseHosts(t('Diagnose the node to find what is failing.'), chooseHosts(nodes))],
 		impact: 'redundancy',
 		isFallback: true,
 		isPointer: true,

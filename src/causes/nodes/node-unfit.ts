@@ -58,15 +58,16 @@ export default cause({
 				dependents.workloads,
 			);
 			const message = wholeMessage(all[0]?.condition.message ?? '');
-			const idle = type === 'Ready' ? t('No pod can start on {0}', where) : t('Pods are evicted from {0}', where);
+			const idle = type === 'Ready' ? t('No pod can start on {0}', where) : t('Pods are being evicted from {0}', where);
 			const disks = type === 'DiskPressure' ? findFullDisks(facts.hosts ?? [], names) : undefined;
 			const ofKubelets = type === 'DiskPressure' ? describeKubeletDisks(facts.kubeletAccess ?? [], names) : undefined;
 			yield {
+				about: where,
 				effect: !areBarePods(stopped) ? t('Pods of {0} are missing', workloadsInWords(stopped)) : idle,
 				because: disks?.because ?? ofKubelets ?? becauseOf(type, where, message),
 				evidence: [t('{0}: {1}', names[0] ?? '', message), ...(disks?.evidence ?? []), ...dependents.links],
 				action: [
-					diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
+					diagnoseHosts(t('Diagnose the node to find what is failing.'), names.slice(0, 10)),
 					...(disks?.steps ?? [manual(remedyOf(type))]),
 				],
 				...(type === 'MemoryPressure' && explainThreshold(facts.hosts ?? [], names)),

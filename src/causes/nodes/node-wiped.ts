@@ -23,7 +23,7 @@ const ofHost: readonly CheckId[] = ['host/component-down', 'host/file-missing', 
  */
 export default manualCause({
 	id: 'host/node-wiped',
-	title: 'Node was reset or installed again',
+	title: 'Node was reset or reinstalled',
 	isProved: true,
 	needs: ['hosts'],
 	uses: ['nodes', 'statuses', 'memberLists', 'linearizableReads'],

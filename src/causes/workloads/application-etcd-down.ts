@@ -22,7 +22,7 @@ import { coversInDetail } from '../../model/kubernetes.ts';
  */
 export default manualCause({
 	id: 'kubernetes/application-etcd-down',
-	title: 'etcd of an application does not work',
+	title: 'Application etcd is not working',
 	needs: ['statefulSets', 'pods'],
 	uses: [...dependencyFacts, 'etcdAccess', 'podLogs'],
 	acceptsPartial: true,
@@ -71,7 +71,7 @@ export default manualCause({
 					? t('its StatefulSet was scaled from {0} to {1}, which is less than a quorum', before, replicas)
 					: t('its pod {0} {1}', shortName(first), words),
 				evidence: [
-					t('{0} of {1} pods are ready.', ready, replicas),
+					t('{0} of {1} {1|pod|pods} {0|is|are} ready.', ready, replicas),
 					...(detail ? [t('Pod {0}: {1}', shortName(first), detail)] : []),
 					...links,
 				],

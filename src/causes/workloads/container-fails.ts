@@ -25,6 +25,7 @@ import {
 	dependentChecks,
 	dependentsOf,
 	podsInWords,
+	workloadsInWords,
 } from '../../kubernetes/analysis/dependents.ts';
 import { etcdSetsIn } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { keyOf, namedOf, topWorkload, type Named } from '../../kubernetes/analysis/lookup.ts';
@@ -35,9 +36,9 @@ import { joinSteps, maxJoined, repairPod, shortName } from '../../kubernetes/ste
 import { describeRollout, rollBackFirst } from '../../kubernetes/steps/rollout-steps.ts';
 
 const variants = {
-	probe: () => ({ id: 'kubernetes/probe-does-not-pass', title: t('A probe of a container fails') }),
-	memory: () => ({ id: 'kubernetes/memory-exceeded', title: t('A container runs out of memory') }),
-	crash: () => ({ id: 'kubernetes/container-fails', title: t('A container crashes or does not start') }),
+	probe: () => ({ id: 'kubernetes/probe-does-not-pass', title: t('Container probe is failing') }),
+	memory: () => ({ id: 'kubernetes/memory-exceeded', title: t('Container is running out of memory') }),
+	crash: () => ({ id: 'kubernetes/container-fails', title: t('Container is crashing or cannot start') }),
 };
 
 const effects = {
@@ -74,7 +75,7 @@ interface Failure extends Suspect {
  */
 export default cause({
 	id: 'kubernetes/container-fails',
-	title: 'A container crashes or does not start',
+	title: 'Container is crashing or cannot start',
 	variants: () => Object.values(variants).map(each => each()),
 	needs: ['pods', 'now'],
 	uses: [...dependencyFacts, 'podLogs', 'replicaSets'],
@@ -168,6 +169,7 @@ function explain(first: Failure, all: readonly Failure[], facts: ApplicationFact
 	const [ofPods, ids] = [all.flatMap(each => each.ofPods), Object.values(variants).map(each => each().id)];
 	return {
 		variant: variants[kind](),
+		about: workloadsInWords(workloads),
 		effect: effects[effect](areBarePods(workloads) && workloads.length === 1, podsInWords(workloads)),
 		because,
 		evidence: [...new Set(shown.flatMap(describe)), ...first.links],

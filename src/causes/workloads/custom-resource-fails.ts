@@ -36,7 +36,7 @@ type Dependence = Pick<Proposed<ManualStep>, 'evidence' | 'action' | 'isFallback
  */
 export default manualCause({
 	id: 'kubernetes/custom-resource-fails',
-	title: 'A custom resource that workloads need is not ready',
+	title: 'Required custom resource is not ready',
 	needs: ['customResources'],
 	uses: [...dependencyFacts, 'secrets', 'podLogs'],
 	acceptsPartial: true,
@@ -54,6 +54,7 @@ export default manualCause({
 			const messages = parts.slice(0, 3).map(each => t('{0}: {1}', keyOf(each), describeUnready(each)));
 			yield {
 				...dependence,
+				about: kindAndName(namedOf(resource)),
 				because: t('{0} is not ready: "{1}"', kindAndName(namedOf(resource)), describeUnready(resource)),
 				evidence: [...dependence.evidence, ...messages],
 				action: [inspect(resource), ...dependence.action],

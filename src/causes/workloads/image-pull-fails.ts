@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import type { Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { registryOf } from '../../logs/pull-reasons.ts';
 import type { Step } from '../../model/action.ts';
@@ -52,7 +53,7 @@ export default cause({
 			const correction = rollouts.length > 0 ? undefined : findCorrection(facts, group);
 			yield {
 				...explanation,
-				effect: effectOf(group, follow.workloads, facts),
+				...describeEffect(group, follow.workloads, facts),
 				evidence: [...rollouts.flatMap(describeRollout), ...explanation.evidence, ...follow.links],
 				anchors: rollouts.flatMap(listImageAnchors),
 				action: correction ? [correction] : withRollBacks(explanation.action, rollouts, group),
@@ -72,6 +73,7 @@ export default cause({
 			const explanation = explain(group, facts, running, installationOf(facts));
 			yield {
 				...explanation,
+				about: few([...names]),
 				because: t('{0} cannot start: {1}', few([...names]), explanation.because),
 				impact: 'redundancy',
 				layer: 'setup',
@@ -249,14 +251,18 @@ function unknownReason({ pulls, registry }: PullGroup): string {
 		: t('the pull from {0} fails, and no event shows why', registry);
 }
 
-function effectOf({ pulls }: PullGroup, followed: readonly Named[], lists: Lists): string {
+function describeEffect(
+	{ pulls }: PullGroup,
+	followed: readonly Named[],
+	lists: Lists,
+): Pick<Proposed, 'about' | 'effect'> {
 	const own = pulls.map(({ pod }) => topWorkload(lists, namedOf(pod)));
 	const workloads = [...new Map([...own, ...followed].map(each => [keyOf(each), each])).values()];
 	const isServing = workloads.some(each =>
 		['readyReplicas', 'numberReady'].some(field => (numberOf(lookUp(lists, each), 'status', field) ?? 0) > 0),
 	);
-	const words = workloadsInWords(workloads);
-	return isServing ? t('Some pods of {0} cannot start', words) : t('{0} cannot start', words);
+	const about = workloadsInWords(workloads);
+	return { about, effect: isServing ? t('Some pods of {0} cannot start', about) : t('{0} cannot start', about) };
 }
 
 function few(names: readonly string[], most = 3): string {

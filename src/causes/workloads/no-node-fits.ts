@@ -3,7 +3,13 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
 import { findKeptOff, hasWaited } from '../../kubernetes/analysis/applications/kept-off.ts';
 import { templateAnchor } from '../../kubernetes/analysis/applications/template-anchor.ts';
-import { dependencyFacts, dependentChecks, dependentsOf, podsInWords } from '../../kubernetes/analysis/dependents.ts';
+import {
+	dependencyFacts,
+	dependentChecks,
+	dependentsOf,
+	podsInWords,
+	workloadsInWords,
+} from '../../kubernetes/analysis/dependents.ts';
 import { keyOf } from '../../kubernetes/analysis/lookup.ts';
 import { listBadRollouts } from '../../kubernetes/analysis/workloads/bad-rollout.ts';
 import { joinSteps, maxJoined } from '../../kubernetes/steps/object-steps.ts';
@@ -17,7 +23,7 @@ const placingField = /^(?:nodeSelector|affinity|resources)$/;
  */
 export default cause({
 	id: 'kubernetes/no-node-fits',
-	title: 'No node accepts the pods',
+	title: 'Pods cannot be scheduled on any node',
 	isProved: true,
 	needs: ['pods', 'now'],
 	uses: [...dependencyFacts, 'replicaSets'],
@@ -41,6 +47,7 @@ export default cause({
 				const rollouts = field ? listBadRollouts(facts, pods, new RegExp(`^${field}$`)).slice(0, maxJoined) : [];
 				const steps = joinSteps(shown.map(({ step }) => step));
 				yield {
+					about: workloadsInWords(workloads),
 					effect: t('{0} cannot be scheduled', podsInWords(workloads)),
 					because: obstacle.because,
 					evidence: [

@@ -53,7 +53,7 @@ interface Missing extends Named {
  */
 export default cause({
 	id: 'kubernetes/object-missing',
-	title: 'An object that pods need does not exist',
+	title: 'Object that pods need is missing',
 	isProved: true,
 	needs: ['now'],
 	uses: [...dependencyFacts, ...kinds.map(({ list }) => list), 'resourceQuotas', 'kubeadmConfig'],
@@ -83,18 +83,16 @@ export default cause({
 			if (!first || workloads.length === 0) {
 				continue;
 			}
-			const { kind, name, key } = first.missing;
+			const { kind, name } = first.missing;
 			const named = workloads
 				.flatMap(workload => references.get(keyOf(workload)) ?? [])
 				.filter(({ data }) => data.kind === kind && data.name === name);
 			const refused = broken.filter((each): each is Named => !('metadata' in each));
 			const anchors = workloads.flatMap(workload => referenceAnchor(facts, workload, { kind, name }) ?? []);
 			yield {
+				variant: { title: describeMissing(first.missing) },
 				effect: t('{0} cannot start', workloadsInWords(workloads)),
-				because:
-					key === undefined
-						? t('the {0} {1} does not exist', kind, shortName(first.missing))
-						: t('the {0} {1} has no key {2}', kind, shortName(first.missing), key),
+				because: describeMissing(first.missing),
 				evidence: [
 					t('{0}: {1}', keyOf(first.broken), wholeMessage(first.message)),
 					...describeQuotas(facts, first.missing),
@@ -110,6 +108,13 @@ export default cause({
 		}
 	},
 });
+
+function describeMissing(missing: Missing): string {
+	const { kind, key } = missing;
+	return key === undefined
+		? t('{0} {1} is missing', kind, shortName(missing))
+		: t('{0} {1} has no key {2}', kind, shortName(missing), key);
+}
 
 export function missingIn(lists: Lists, message: string, own: string | undefined): Missing | undefined {
 	const [, key, owner, name] =
@@ -170,10 +175,10 @@ function restore({ kind, namespace, name, key }: Missing): Step {
 		: manual(
 				forFrontEnd({
 					commandLine: t(
-						'Create it from its manifest or its source, or correct the name in the workloads. If it was deleted, `quorum undelete --help` shows how to get it from a backup.',
+						'Create it from its manifest, or correct the name in the workloads. If it was deleted, `quorum undelete --help` shows how to restore it from a backup.',
 					),
 					editor: t(
-						'Create it from its manifest or its source, or correct the name in the workloads. If it was deleted, restore it from a backup.',
+						'Create it from its manifest, or correct the name in the workloads. If it was deleted, restore it from a backup.',
 					),
 				}),
 				{ missingObject },

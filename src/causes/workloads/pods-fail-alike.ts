@@ -32,7 +32,7 @@ interface Common {
  */
 export default manualCause({
 	id: 'kubernetes/pods-fail-alike',
-	title: 'Several workloads fail in the same way',
+	title: 'Several workloads are failing in the same way',
 	needs: ['pods', 'now'],
 	uses: dependencyFacts,
 	acceptsPartial: true,
@@ -73,7 +73,7 @@ function commonIn({ message, pods }: SharedError): Common[] {
 		const because = t('their memory limit of {0} is less than 1 MiB', limit);
 		return [{ because, evidence: [error], action: [manual(text, { calls })], broken }];
 	}
-	const read = manual(t('Read the events of the pod, and fix what they report.'), {
+	const read = manual(t("Read the pod's events, and fix what they report."), {
 		calls: [onObject('describe', first)],
 	});
 	const [node = ''] = nodes;
@@ -82,7 +82,7 @@ function commonIn({ message, pods }: SharedError): Common[] {
 			? {
 					because: t('the kubelet on {0} reports the same error for each: {1}', node, error),
 					evidence: [],
-					action: [read, diagnoseHosts(t('Find out why {0} does not work.', node), nodes)],
+					action: [read, diagnoseHosts(t('Find out why {0} is not working.', node), nodes)],
 					broken,
 				}
 			: {
@@ -114,7 +114,7 @@ function injectedCrashes(facts: Lists): Common[] {
 		if (!first || !isOfSeveralWorkloads(pods)) {
 			return [];
 		}
-		const readLog = manual(t('Read the log of the pod, and fix what it reports.'), {
+		const readLog = manual(t("Read the pod's log, and fix what it reports."), {
 			calls: [onObject('logs', first.pod, `--container=${name}`, '--tail=50')],
 		});
 		const findInjector = manual(

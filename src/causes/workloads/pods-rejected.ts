@@ -36,7 +36,7 @@ interface Rule {
 /** A ResourceQuota, a LimitRange, Pod Security, an admission policy, a working webhook or a FlowSchema rejects new pods. */
 export default cause({
 	id: 'kubernetes/pods-rejected',
-	title: 'A quota or a policy rejects pods',
+	title: 'Quota or policy is rejecting pods',
 	isProved: true,
 	needs: ['now'],
 	uses: [...dependencyFacts, ...flowControlFacts],
@@ -56,6 +56,7 @@ export default cause({
 				const rules = [...new Map(all.map(({ rule }) => [rule.because, rule])).values()];
 				const { because, shared = because, anchor, throttling } = first.rule;
 				yield {
+					about: workloadsInWords(workloads),
 					effect: t('{0} cannot create pods', workloadsInWords(workloads)),
 					because: rules.length > 1 ? shared : because,
 					evidence: [

@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed } from '../../engine/candidate.ts';
@@ -48,7 +49,7 @@ interface Failing {
  */
 export default manualCause({
 	id: 'kubernetes/reason-not-saved',
-	title: 'Output of kubectl shows a failure',
+	title: 'Failing in the kubectl output',
 	needs: ['now'],
 	uses: [...dependencyFacts, 'logs', 'podLogs', 'savedObjects'],
 	acceptsPartial: true,
@@ -145,6 +146,7 @@ function listOf(names: readonly string[]): string {
 function ofNodes(nodes: readonly KubeObject[], error: string | undefined): Omit<Proposed<ManualStep>, 'explains'>[] {
 	const list = listOf(nodes.map(shortName));
 	return nodes.slice(0, 1).map(first => ({
+		about: t('{1|Node|Nodes} {0}', list, nodes.length),
 		because:
 			error !== undefined
 				? nodes.length === 1
@@ -172,7 +174,8 @@ function ofFailing(
 	const all = failing.toSorted((a, b) => Number(!(a.error ?? a.warning)) - Number(!(b.error ?? b.warning)));
 	const list = listOf(all.map(({ pod, finding }) => `${shortName(pod)} (${String(finding.data?.['state'])})`));
 	return all.slice(0, 1).map(({ pod, reason, warning, error: own }) => {
-		const scope = { impact: 'workloads', layer: isOfControlPlane(pod) ? 'controllers' : 'workloads' } as const;
+		const about = t('{1|Pod|Pods} {0}', namesOf(all.map(each => shortName(each.pod))), all.length);
+		const scope = { about, impact: 'workloads', layer: isOfControlPlane(pod) ? 'controllers' : 'workloads' } as const;
 		if (reason) {
 			const evidence = [t('{0}: {1}', shortName(pod), quoteLine(reason.line))];
 			return {

@@ -26,8 +26,8 @@ const [noEndpoints, portMismatch] = [
 	'kubernetes/service-port-mismatch',
 ] as const;
 
-const scaledToZero = () => ({ id: 'kubernetes/scaled-to-zero', title: t('A workload is scaled to 0') });
-const missesPods = () => ({ id: 'kubernetes/service-misses-pods', title: t('A Service does not lead to its pods') });
+const scaledToZero = () => ({ id: 'kubernetes/scaled-to-zero', title: t('Workload is scaled to 0') });
+const missesPods = () => ({ id: 'kubernetes/service-misses-pods', title: t('Service does not reach its pods') });
 
 /** Equal `because` means the same mistake. */
 interface Miss {
@@ -46,7 +46,7 @@ interface Miss {
  */
 export default cause({
 	id: 'kubernetes/service-misses-pods',
-	title: 'A Service does not lead to its pods',
+	title: 'Service does not reach its pods',
 	variants: () => [missesPods(), scaledToZero()],
 	needs: ['services', 'pods'],
 	uses: [...dependencyFacts, 'httpRoutes', 'podLogs'],
@@ -156,6 +156,7 @@ function explain({ because, grade, anchor }: Miss, all: readonly Miss[]): Propos
 	const shown = all.slice(0, maxJoined);
 	return {
 		variant: grade === 'scaled' ? scaledToZero() : missesPods(),
+		about: services,
 		effect:
 			grade === 'likely' ? t('Connections to {0} probably fail', services) : t('Connections to {0} fail', services),
 		because,

@@ -54,7 +54,7 @@ const noDefault = 'kubernetes/default-storage-class';
  */
 export default cause({
 	id: 'kubernetes/storage-fails',
-	title: 'Pods do not get their volumes',
+	title: 'Pods cannot get their volumes',
 	needs: ['persistentVolumeClaims', 'storageClasses', 'now'],
 	uses: [...dependencyFacts, 'podLogs'],
 	acceptsPartial: true,
@@ -78,7 +78,9 @@ export default cause({
 			);
 			const waiting = workloads.filter(({ name }) => !/csi|provisioner/.test(name));
 			yield {
-				effect: waiting.length > 0 ? t('{0} cannot start', workloadsInWords(waiting)) : t('Claims get no volumes'),
+				about: waiting.length > 0 ? workloadsInWords(waiting) : undefined,
+				effect:
+					waiting.length > 0 ? t('{0} cannot start', workloadsInWords(waiting)) : t('Claims are not getting volumes'),
 				...fault,
 				impact: waiting.length > 0 ? 'workloads' : 'load',
 				layer: 'controllers',
@@ -167,8 +169,8 @@ function* claimFaults(facts: ObjectFacts): Generator<StorageFault> {
 			yield {
 				because:
 					errors.length > 0
-						? t('the provisioner {0} fails to create volumes', provisioner)
-						: t('the provisioner {0} does not respond', provisioner),
+						? t('the provisioner {0} is failing to create volumes', provisioner)
+						: t('the provisioner {0} is not responding', provisioner),
 				evidence: evidenceOf(errors.length > 0 ? errors : own),
 				action: [
 					manual(

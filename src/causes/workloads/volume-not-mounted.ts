@@ -22,7 +22,7 @@ const maxLength = 300;
 /** A pod does not start because a volume cannot be attached or mounted, and no other cause knows why. It explains a known error, and quotes any other. */
 export default manualCause({
 	id: 'kubernetes/volume-not-mounted',
-	title: 'A volume cannot be mounted',
+	title: 'Volume cannot be mounted',
 	needs: ['pods', 'now'],
 	uses: dependencyFacts,
 	acceptsPartial: true,
@@ -55,6 +55,7 @@ export default manualCause({
 				nodeNameOf(first) ?? '',
 			);
 			yield {
+				about: workloadsInWords(workloads),
 				effect: t('{0} cannot start', workloadsInWords(workloads)),
 				because,
 				evidence: known ? [quoteLine(withoutSecretsIn(known.line)), ...links] : links,
@@ -73,7 +74,7 @@ export default manualCause({
 function explainMount(message: string): string {
 	const [, waiting] = /unmounted volumes=\[([^\]]{1,300})\]/.exec(message) ?? [];
 	if (waiting !== undefined && /timed out waiting|timeout expired|deadline exceeded/.test(message)) {
-		return t('the kubelet times out while it waits for the mount of {0}', waiting.replaceAll(' ', ', '));
+		return t('the kubelet times out while mounting the volumes {0}', waiting.replaceAll(' ', ', '));
 	}
 	const [head = '', output = ''] = message.split(/\bOutput: /, 2);
 	const [start = '', volume] = /^.{0,80}? for volume "([^"]{1,253})" ?:? ?/.exec(head) ?? [];

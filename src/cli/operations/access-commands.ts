@@ -24,7 +24,7 @@ export function leaseCommand(exit: (code: number) => void): Command {
 			const { leasesInWords } = await import('../../keys/live-keys-in-words.ts');
 			const leases = await withKeys(flags, keys => keys.leases());
 			const lines = leasesInWords(leases).map(([label, description]) => `${label}: ${description}`);
-			await printLines([t('{0} leases', leases.count), ...lines]);
+			await printLines([t('{0} {0|lease|leases}', leases.count), ...lines]);
 			exit(0);
 		});
 }

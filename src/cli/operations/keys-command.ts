@@ -108,7 +108,7 @@ async function withKeysOf<T>(
 async function list(keys: LiveKeys, prefix: string): Promise<void> {
 	const { mapKeyOf, rowInWords } = await words();
 	const name = mapKeyOf(Buffer.from(prefix));
-	notify(t('{0} keys', await keys.count(name)));
+	notify(t('{0} {0|key|keys}', await keys.count(name)));
 	for (let from: string | undefined = name; from !== undefined;) {
 		const { rows, next } = await keys.page(name, from);
 		await printLines(rows.map(rowInWords));

@@ -1,9 +1,9 @@
 import { dirname, resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { formatBytes } from '../../base/bytes.ts';
-import { formatDuration } from '../../base/duration.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { refuseExisting } from '../../base/node/write-file.ts';
 import type { Catalogued } from '../../storage/node/snapshot-catalogue.ts';
 import { utcTime } from '../../base/utc-time.ts';
@@ -155,7 +155,7 @@ async function rehearseSnapshot(file: string, flags: { readonly programs?: strin
 		progress: message => notify(message),
 	});
 	await print(
-		`${t('Restored successfully with etcd {0}: {1} keys at revision {2}, same hash as the snapshot.', etcdVersion, keys, revision)}\n`,
+		`${t('Restored successfully with etcd {0}: {1} {1|key|keys} at revision {2}, same hash as the snapshot.', etcdVersion, keys, revision)}\n`,
 	);
 	notify(isRecorded ? t('Saved in the snapshot catalog.') : t('The file is not in the snapshot catalog.'));
 	return 0;
@@ -172,7 +172,7 @@ async function printSnapshots(format: 'text' | 'json'): Promise<number> {
 			? JSON.stringify(snapshot)
 			: [
 					snapshot.cluster || snapshot.clusterId,
-					t('{0} old', formatDuration(now - snapshot.takenAt)),
+					t('{0} old', formatRoughly(now - snapshot.takenAt)),
 					formatBytes(snapshot.sizeBytes),
 					t('revision {0}', snapshot.revision),
 					stateInWords(snapshot.state),

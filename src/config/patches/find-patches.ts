@@ -1,7 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { countCommonFolders, fileOf } from '../analysis/belonging-together.ts';
-import { fieldAt, rootOf } from '../analysis/config-tree.ts';
+import { fieldAt, rootOf, type Site } from '../analysis/config-tree.ts';
 import { hasPatchType, mayBePatch, readFileName } from '../analysis/patch-names.ts';
 import { compareTexts } from '../kubeadm/extra-args.ts';
 import { folderOf } from '../parse/document.ts';
@@ -13,9 +13,13 @@ const patchSections = [[], ['apply'], ['node']];
 
 /** The folder of patches that a document names, as written. */
 export function readPatchDirectory(document: ConfigDocument): string | undefined {
-	const sections = document.kind.startsWith('kubeadm/') ? patchSections : [];
-	const [site] = sections.flatMap(section => fieldAt(rootOf(document), ...section, 'patches', 'directory') ?? []);
+	const site = findPatchDirectory(document);
 	return site?.node.kind === 'scalar' ? site.node.text : undefined;
+}
+
+export function findPatchDirectory(document: ConfigDocument): Site | undefined {
+	const sections = document.kind.startsWith('kubeadm/') ? patchSections : [];
+	return sections.flatMap(section => fieldAt(rootOf(document), ...section, 'patches', 'directory') ?? [])[0];
 }
 
 export const isPatchLike = memoize(

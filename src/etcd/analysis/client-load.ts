@@ -261,7 +261,12 @@ const measures: Readonly<Record<string, Measure>> = {
 		const granted = served(watch, 'Lock');
 		return {
 			level: count / (granted === 0 ? 20 : 200),
-			because: t('{0} clients wait for a lock, and {1} got one in {2}', count, granted, windowOf(watch)),
+			because: t(
+				'{0} {0|client|clients} {0|waits|wait} for a lock, and {1} got one in {2}',
+				count,
+				granted,
+				windowOf(watch),
+			),
 			remedy: t(
 				'Find the client that holds the lock: its key is the oldest one under the name of the lock. Make it unlock, or stop it so that its lease expires.',
 			),
@@ -274,8 +279,8 @@ const measures: Readonly<Record<string, Measure>> = {
 			level: count < 3 ? 0 : count / Math.max(3, watch.seconds / 10),
 			because:
 				defragmentations === count
-					? t('a client defragments the database {0} times in {1}', count, windowOf(watch))
-					: t('clients pull {0} snapshots in {1}', count, windowOf(watch)),
+					? t('a client defragments the database {0} {0|time|times} in {1}', count, windowOf(watch))
+					: t('clients pull {0} {0|snapshot|snapshots} in {1}', count, windowOf(watch)),
 			remedy: t('Correct the schedule of this job, and start a run only after the one before has ended.'),
 		};
 	},

@@ -142,7 +142,7 @@ export function isOfServer({ watch, code }: Failure): boolean {
 
 export function failureMessage({ watch, method, code, count, total }: Failure): string {
 	return t(
-		'{0}: {1} of {2} {3} requests failed with {4} in {5}.',
+		'{0}: {1} of {2} {3} {2|request|requests} failed with {4} in {5}.',
 		labelOf(watch.reply),
 		count,
 		total,

@@ -28,12 +28,12 @@ export function describePeerPorts(peers: readonly Reply<PeerConnection>[]): stri
 	return [...alike].map(([response, some]) => {
 		const urls = namesOf(some.map(({ endpoint }) => endpoint));
 		if (!hasUniqueNames || some.some(({ memberName }) => !memberName)) {
-			return t('{0}, from here: {1}', urls, response);
+			return t('Tested {0} from this machine: {1}', urls, response);
 		}
 		const names = namesOf(some.map(nameOf));
 		return some.length === 1
-			? t('The peer URL {0} of {1}, from here: {2}', urls, names, response)
-			: t('The peer URLs of {0}, from here: {1}', names, response);
+			? t('Tested the peer URL {0} of {1} from this machine: {2}', urls, names, response)
+			: t('Tested the peer URLs of {0} from this machine: {1}', names, response);
 	});
 }
 

@@ -58,7 +58,7 @@ export function* explainFailures(
 			: [];
 		yield {
 			effect: t(
-				'{0} of {1} {2} requests to {3} failed with {4} in {5}',
+				'{0} of {1} {2} {1|request|requests} to {3} failed with {4} in {5}',
 				count,
 				total,
 				methods,

@@ -139,13 +139,13 @@ function faultAt(
 		return { url, reason, which: t('whose host name does not resolve from here') };
 	}
 	if (isPortClosed(reply)) {
-		return { url, reason, which: t('where nothing listens') };
+		return { url, reason, which: t('where nothing is listening') };
 	}
 	if (reply.silence.stage === 'protocol') {
 		return { url, reason, which: t('where something other than etcd responds') };
 	}
 	// A name that the certificate lacks has its own check.
-	return isDown(reply) ? { url, reason, which: t('which does not respond from here') } : undefined;
+	return isDown(reply) ? { url, reason, which: t('which is not responding from here') } : undefined;
 }
 
 /**

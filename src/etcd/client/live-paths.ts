@@ -7,4 +7,5 @@ export const livePaths: readonly string[] = [
 	'/etcdserverpb.Auth/UserList',
 	'/etcdserverpb.Auth/UserGet',
 	'/etcdserverpb.Auth/RoleList',
+	'/etcdserverpb.Auth/RoleGet',
 ];

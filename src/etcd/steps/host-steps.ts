@@ -31,9 +31,9 @@ export function diagnoseMembers(text: string, members: readonly StepMember[]): M
 /** The step that shows why members are down. */
 export function findWhyDown(members: readonly StepMember[], isStopped = true): ManualStep {
 	const text = isStopped
-		? t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', names(members))
+		? t('Find out why {0} stopped, and fix that first.', names(members))
 		: t(
-				'Find out whether etcd runs on {0}. If it does, fix the network or the firewall, and skip the start.',
+				'Find out whether etcd is running on {0}. If it is, fix the network or the firewall, and skip the start.',
 				names(members),
 			);
 	return diagnoseMembers(text, members);

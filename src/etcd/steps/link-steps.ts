@@ -81,6 +81,6 @@ export function checkThroughput({ from, to }: PeerPath): ManualStep {
 /** For the first step of a fault in which the members are sound. */
 export function warnOfRecovery(): string {
 	return t(
-		'Do not replace a member, and do not restore a snapshot. Once the fault is fixed, the members connect again by themselves.',
+		'Do not replace a member, and do not restore a snapshot. Once the fault is fixed, the members reconnect by themselves.',
 	);
 }

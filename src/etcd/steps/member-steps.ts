@@ -25,9 +25,7 @@ export function contentsInWords(members: readonly StepMember[], facts: MemberFac
 		}
 		return contents.keys === undefined
 			? t('{0} is at revision {1}.', name, contents.revision)
-			: contents.keys === 1
-				? t('{0} has 1 key at revision {1}.', name, contents.revision)
-				: t('{0} has {1} keys at revision {2}.', name, contents.keys, contents.revision);
+			: t('{0} has {1} {1|key|keys} at revision {2}.', name, contents.keys, contents.revision);
 	});
 }
 

@@ -36,7 +36,7 @@ export function describeFault(
 		case 'authority':
 			return isAll
 				? {
-						because: t('{0} have peer certificates of different CAs', names),
+						because: t('{0} have peer certificates from different CAs', names),
 						action: t(
 							'Issue all peer certificates from one CA, and put that CA into --peer-trusted-ca-file on all members.',
 						),
@@ -45,8 +45,8 @@ export function describeFault(
 				: {
 						because:
 							replies.length === 1
-								? t('{0} has a peer certificate of another CA', names)
-								: t('{0} have peer certificates of another CA', names),
+								? t('{0} has a peer certificate from another CA', names)
+								: t('{0} have peer certificates from another CA', names),
 						action: t(
 							'Issue the peer certificate of {0} from the CA of the other members, and put that CA into its --peer-trusted-ca-file. To change the CA instead, first put both CAs into this file on all members.',
 							names,

@@ -68,7 +68,7 @@ export function checkNetwork(
 		.map(hostOfUrl)
 		.find(name => /^\w[\w.-]*$/.test(name));
 	const text = t(
-		'Check latency (rtt), packet loss (retrans) and bandwidth between the hosts of {0}. If these are sound, test packets of the full size (`ping -M do -s 1472 {1}`), look for a proxy that buffers the peer streams, and check their CPU usage. Do not restart members.',
+		'Check latency (rtt), packet loss (retrans) and bandwidth between the hosts of {0}. If they look fine, test full-size packets (`ping -M do -s 1472 {1}`), look for a proxy that buffers the peer streams, and check their CPU usage. Do not restart members.',
 		namesOf(members.map(nameOf)),
 		host ?? 'HOST',
 	);

@@ -13,7 +13,7 @@ export function correctPeerPorts(ports: readonly From[], text: string): Step[] {
 	const [first] = members;
 	const calls = [onHost('ss', '--tcp', '--listening', '--numeric', '--processes')];
 	return [
-		manual(t('Look at what listens on the hosts of {0}.', names(members)), { host: first && hostOf(first), calls }),
+		manual(t('Check what is listening on the hosts of {0}.', names(members)), { host: first && hostOf(first), calls }),
 		manual(`${text} ${t('Then restart etcd on {0}, with the existing data.', names(members))}`, {
 			members,
 			effect: 'restores',

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { formatDuration } from '../../base/duration.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { conditionOf } from './condition.ts';
 import type { Fault } from './fault.ts';
@@ -29,11 +29,11 @@ export function quoteLastingErrors({ name, state }: Machine): Fault[] {
 		}
 		const { count, first = state.now, line } = error;
 		const message = t(
-			'{0} on {1} has logged this error at least {2} times in {3}: {4}',
+			'{0} on {1} has logged this error at least {2} {2|time|times} in {3}: {4}',
 			component.component,
 			name,
 			count,
-			formatDuration(state.now - first),
+			formatRoughly(state.now - first),
 			wholeMessage(line, maxQuoteLength),
 		);
 		return [{ message, component }];

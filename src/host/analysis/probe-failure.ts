@@ -33,14 +33,14 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 			'Let anonymous requests reach only the health checks: replace --anonymous-auth=false with an AuthenticationConfiguration whose anonymous.conditions list /livez, /readyz and /healthz. Before Kubernetes 1.32, keep the flag and use tcpSocket probes.',
 		);
 		const because = t(
-			'--anonymous-auth is false: the probes of the kubelet get status 401, so it restarts {0}',
+			'--anonymous-auth is false: kubelet probes get status 401, so the kubelet restarts {0}',
 			component,
 		);
 		return { ...base, because, flag: 'anonymous-auth', steps: () => [manual(fix)] };
 	}
 	if (status === 404) {
 		const fix = t('Give the probes a path that this version of {0} has.', component);
-		const because = t('the probes of the kubelet ask for a path that {0} does not have', component);
+		const because = t('kubelet probes request a path that {0} does not have', component);
 		return { ...base, because, path: 'httpGet:', steps: () => [manual(fix)] };
 	}
 	const flag = (
@@ -50,6 +50,6 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 		status === 401
 			? t('Allow anonymous requests only to /livez, /readyz and /healthz.')
 			: t('Check that the probes use /livez, /readyz or /healthz, and that anonymous users may read these paths.');
-	const because = t('{0} refuses the probes of the kubelet with status {1}', component, status);
+	const because = t('{0} refuses kubelet probes with status {1}', component, status);
 	return { ...base, because, flag, path: 'httpGet:', steps: () => [manual(fix)] };
 }

@@ -15,6 +15,6 @@ export function joinSameSentences(sentences: readonly HostSentence[]): string[] 
 		if (!first || others.length === 0) {
 			return first?.text ?? [];
 		}
-		return t('{0} (The same for {1}.)', first.text, allNamesOf(others));
+		return t('{0} (Same on {1}.)', first.text, allNamesOf(others));
 	});
 }

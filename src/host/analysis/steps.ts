@@ -53,13 +53,13 @@ export function startAgain(component: HostComponent, machine: Machine): Step[] {
 	const text =
 		service === component
 			? t('Restart {0}. Running containers are not affected.', unit)
-			: t('Restart the kubelet, so that it starts the pod at once. Running containers are not affected.');
+			: t('Restart the kubelet so that it starts the pod right away. Running containers are not affected.');
 	return [starting(run(machine, text, ...enabling(service), ['systemctl', 'restart', unit]))];
 }
 
 /** Follows the edit of a manifest whose pod still runs and holds its ports. */
 export function endOldProcess({ process }: HostComponent, machine: Machine): Step[] {
-	const text = t('Then end the old process. A kubelet that has never reached an API server does not stop it.');
+	const text = t('Then kill the old process. A kubelet that has never reached an API server does not stop it.');
 	return process ? [starting(byHand(machine, text, ['kill', String(process.pid)]))] : [];
 }
 
@@ -86,5 +86,5 @@ export function findFormerData(machine: Machine): ManualStep {
 }
 
 export function reloadUnits(machine: Machine): Step {
-	return run(machine, t('Make systemd read the changed unit.'), ['systemctl', 'daemon-reload']);
+	return run(machine, t('Reload systemd so that it reads the changed unit.'), ['systemctl', 'daemon-reload']);
 }

@@ -59,7 +59,7 @@ function describeOrigin(origin: FileChange['origin']): string {
 		'earlier-state': '',
 		'other-nodes': t('The value is from the nodes where it works.'),
 		'member-list': t('The value is from the member list.'),
-		'own-files': t('The value is from the other settings and files of this host.'),
+		'own-files': t('This value matches the other settings and files on this host.'),
 		kubeadm: t('The value is the one that kubeadm writes.'),
 		default: t('The default then applies.'),
 	}[origin];

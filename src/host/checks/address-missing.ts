@@ -14,7 +14,7 @@ const listenFlags = ['listen-client-urls', 'listen-peer-urls', 'listen-metrics-u
 /** kubeadm writes the address of the node into manifests, certificates and kubeconfigs. With a new address, for example from DHCP, the control plane does not start. */
 export default hostCheck({
 	id: 'host/address-missing',
-	title: 'Host lacks the address in its configuration',
+	title: 'Configured IP address is not on the host',
 	remedy:
 		'Give the host its former address again, and make it static, unless another machine has it or the configuration is wrong.',
 	severity: 'error',

@@ -42,7 +42,7 @@ export default hostCheck({
 			severity: open.severity,
 			because: open.because,
 			place: placeOfFlag(server, state, open.flag) ?? placeIn(server, state, '- kube-apiserver', 'kube-apiserver'),
-			evidence: isStopped ? [t('In this mode, it refuses the anonymous probes of the kubelet with status 401.')] : [],
+			evidence: isStopped ? [t('In this mode, it refuses anonymous kubelet probes with status 401.')] : [],
 			breaks: isStopped ? [server] : [],
 			effect: open.severity === 'error' ? t('The cluster is not protected') : undefined,
 			explains: ['kubernetes/apiserver-authorization-off'],

@@ -73,6 +73,6 @@ function becauseOf(all: readonly Machine[]): string {
 		return t('the certificates expired on {0}', day);
 	}
 	return only.startsWith('kubelet')
-		? t('the client certificate of the kubelet expired on {0}', day)
+		? t('the kubelet client certificate expired on {0}', day)
 		: t('the certificate {0} expired on {1}', only, day);
 }

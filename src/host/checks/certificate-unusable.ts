@@ -21,8 +21,8 @@ import { byHand } from '../analysis/steps.ts';
 /** After a copy from another node or a manual renewal, a certificate can belong to another key or another CA. */
 export default hostCheck({
 	id: 'host/certificate-unusable',
-	title: 'Certificate is damaged, or does not match its key, CA or host',
-	remedy: 'Restore the certificate and its key from a backup, or issue new ones from the CA of the cluster.',
+	title: 'Certificate is unusable',
+	remedy: 'Restore the certificate and its key from a backup, or issue new ones from the cluster CA.',
 	severity: 'warning',
 	layer: 'setup',
 	reads: ['certificates'],
@@ -58,7 +58,7 @@ export default hostCheck({
 		const [url = ''] = etcd?.flags['initial-advertise-peer-urls']?.split(',') ?? [];
 		if (peer?.certificate && url.startsWith('https:') && !isNamed(hostOf(url), peer.certificate.names)) {
 			const because = t('{0} is not valid for {1}, the address of this member', shortName(peer), hostOf(url));
-			const text = t('Issue {0} again with this address, from the CA of the cluster.', peer.path);
+			const text = t('Reissue {0} with this address, from the cluster CA.', peer.path);
 			yield faultOf(peer, because, [byHand(machine, text)]);
 		}
 		const kubelet = componentIn(state, 'kubelet');

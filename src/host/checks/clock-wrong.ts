@@ -8,7 +8,7 @@ import { isValidAt } from '../../model/certificate-age.ts';
 /** A host with a wrong clock rejects valid certificates. Renewing them there would issue certificates with wrong dates. */
 export default hostCheck({
 	id: 'host/clock-wrong',
-	title: 'Clock of a host is wrong',
+	title: 'Host clock is wrong',
 	remedy: 'Compare the clock with a time server, and turn on time synchronization.',
 	severity: 'warning',
 	layer: 'host',

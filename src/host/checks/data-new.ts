@@ -9,7 +9,7 @@ import { confirmsEmptyStart, findEmptyStart } from '../analysis/founded.ts';
 /** With an empty data directory, the etcd of the first node forms a new cluster. It is healthy, and has none of the objects. */
 export default hostCheck({
 	id: 'host/data-new',
-	title: 'etcd has started without the data of the cluster',
+	title: 'etcd has started without the cluster data',
 	remedy: 'Find the former data directory. Do not set the node up again.',
 	severity: 'error',
 	layer: 'etcd',

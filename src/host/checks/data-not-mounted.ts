@@ -12,7 +12,7 @@ type Mount = NonNullable<Folder['missingMount']>;
 /** If the disk of etcd fails to mount, etcd uses the bare mount point. A single member then starts a healthy, empty cluster. */
 export default hostCheck({
 	id: 'host/data-not-mounted',
-	title: 'Disk of etcd is not mounted',
+	title: 'etcd disk is not mounted',
 	remedy:
 		'Find out whether that disk has the data. Do not mount it while etcd runs. If it is no longer used, remove its entry: a later mount would hide the present data.',
 	severity: 'warning',

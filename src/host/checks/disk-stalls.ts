@@ -11,7 +11,7 @@ const goesOnMs = 60_000;
 /** etcd logs each fsync that takes more than a second. Meanwhile, it confirms no write, and controllers can lose their leases. */
 export default hostCheck({
 	id: 'host/disk-stalls',
-	title: 'Disk stalls or reports errors',
+	title: 'Disk is stalling or reporting errors',
 	remedy: 'Check the disk and its connection. Give etcd an SSD that it does not share with other busy programs.',
 	severity: 'warning',
 	layer: 'host',
@@ -35,10 +35,10 @@ export default hostCheck({
 
 export function describeStalls({ count, first, longestMs = 1000 }: Episode, name: string, now: number): string {
 	return t(
-		'etcd on {0} logged "slow fdatasync" {1} times in the last {2}. The longest took {3}.',
+		'etcd on {0} logged "slow fdatasync" {1} {1|time|times} in the last {2}. The longest took {3}.',
 		name,
 		count,
-		formatDuration(now - first),
+		formatRoughly(now - first),
 		formatDuration(longestMs),
 	);
 }

@@ -12,7 +12,7 @@ import { withUntested } from '../connections/untested.ts';
 
 const check = hostCheck({
 	id: 'host/endpoint-unreachable',
-	title: 'Server that a node uses is not reachable',
+	title: 'Server that the node needs is not reachable',
 	remedy: 'Check the name resolution, the load balancer and the network path to this address.',
 	severity: 'error',
 	layer: 'api-server',

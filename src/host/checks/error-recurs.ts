@@ -5,7 +5,7 @@ import { quoteLastingErrors, reportOngoingErrors } from '../analysis/logged-faul
 /** A health check covers little of what a component does. An error that it keeps logging shows what else fails. */
 export default hostCheck({
 	id: 'host/error-recurs',
-	title: 'Component keeps logging an error',
+	title: 'Recurring error in the log',
 	remedy: 'Read the end of its log, and fix what the error says.',
 	severity: 'warning',
 	layer: 'workloads',

@@ -8,7 +8,7 @@ import { folderOf } from '../paths.ts';
 /** A component does not start without the files that its flags name. A container sees only the folders that its manifest mounts. */
 export default hostCheck({
 	id: 'host/file-missing',
-	title: 'File of a component is missing',
+	title: 'Required file is missing or empty',
 	remedy: 'Restore the file, or correct its path.',
 	severity: 'warning',
 	layer: 'setup',

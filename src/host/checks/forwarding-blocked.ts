@@ -9,7 +9,7 @@ import { stepsOfMachineChanges } from '../changes/machine-steps.ts';
 /** A node must forward the packets of its pods. Without that, they stay ready, but reach no other node. */
 export default hostCheck({
 	id: 'host/forwarding-blocked',
-	title: 'Node does not forward the packets of its pods',
+	title: 'Node is not forwarding pod traffic',
 	remedy: 'Set net.ipv4.ip_forward to 1.',
 	severity: 'warning',
 	layer: 'controllers',
@@ -21,7 +21,7 @@ export default hostCheck({
 			yield {
 				message: t('net.ipv4.ip_forward is 0 on {0}.', name),
 				because: t('IP forwarding is off on their node'),
-				effect: t('Connections of pods fail'),
+				effect: t('Pod connections fail'),
 				steps: stepsOfMachineChanges([turnOnForwarding(machine)], machine),
 			};
 		}

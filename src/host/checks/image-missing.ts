@@ -13,7 +13,7 @@ import { installationOfHost } from '../../procedures/find-installation.ts';
 /** The kubelet deletes unused images when the disk fills. A pod does not start if its image or the sandbox image then cannot be pulled. */
 export default hostCheck({
 	id: 'host/image-missing',
-	title: 'Image of a static pod is not on the node',
+	title: 'Static pod image is not on the node',
 	remedy: 'Correct the name of the image, make the registry reachable, or import the image from another node.',
 	severity: 'warning',
 	layer: 'setup',

@@ -12,7 +12,7 @@ import { folderOf } from '../paths.ts';
 /** The kubelet reads every file in its manifest folder, also a backup, and runs only one of the pods with the same name. */
 export default hostCheck({
 	id: 'host/manifest-copied',
-	title: 'Manifest folder contains a copy of a manifest',
+	title: 'Stray copy in the manifest folder',
 	remedy: 'Move the copy out of the manifest folder. Another extension does not hide it.',
 	severity: 'warning',
 	layer: 'setup',

@@ -12,7 +12,7 @@ const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube
 /** The kubelet stops a static pod whose manifest leaves its folder, and reports no error. */
 export default hostCheck({
 	id: 'host/manifest-missing',
-	title: 'Kubelet has no manifest for a static pod',
+	title: 'Static pod manifest is missing',
 	remedy: 'Put the manifest back into the folder that staticPodPath names.',
 	severity: 'error',
 	layer: 'setup',

@@ -9,7 +9,7 @@ import { byHand, startAgain } from '../analysis/steps.ts';
 /** The API server lets a kubelet change only the node that its certificate names. The name is that of the host, unless a flag overrides it. */
 export default hostCheck({
 	id: 'host/node-renamed',
-	title: 'Node has another name than its certificate',
+	title: 'Node name does not match its certificate',
 	remedy: 'Restore the previous host name, or set --hostname-override to the name in the certificate.',
 	severity: 'error',
 	layer: 'kubelet',

@@ -42,7 +42,7 @@ export default hostCheck({
 			yield {
 				message: kill.isOfCgroup
 					? t('The kernel killed {0} on {1} {2} ago at its memory limit.', one.component, name, ago)
-					: t('The kernel killed {0} on {1} {2} ago because of missing memory.', one.component, name, ago),
+					: t('The kernel killed {0} on {1} {2} ago because the host ran out of memory.', one.component, name, ago),
 				because: kill.isOfCgroup
 					? t('{0} exceeds its memory limit', one.component)
 					: t('the host is out of memory, and the kernel killed {0}', one.component),

@@ -12,7 +12,7 @@ import { findPort } from '../connections/targets.ts';
 /** Members find each other by the list in their databases. A change of their flags does not change that list. */
 export default hostCheck({
 	id: 'host/peer-url-not-served',
-	title: 'etcd does not listen as its member list says',
+	title: 'Peer listen URL does not match the member list',
 	remedy: 'Make --listen-peer-urls and the member list agree before you change another member.',
 	needsRestart: true,
 	severity: 'warning',

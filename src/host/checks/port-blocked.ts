@@ -6,7 +6,7 @@ import { byHand } from '../analysis/steps.ts';
 /** The kubelet then fails its probes, and restarts an API server that has no fault. Quorum reads iptables, but not nftables. */
 export default hostCheck({
 	id: 'host/port-blocked',
-	title: 'Firewall blocks the port of the API server',
+	title: 'Firewall is blocking the API server port',
 	remedy: 'Allow this port in the firewall of the node.',
 	severity: 'error',
 	layer: 'host',
@@ -21,7 +21,7 @@ export default hostCheck({
 				'Unless this node was cut off on purpose, delete the rules, also from the file or tool that sets them.',
 			);
 			yield {
-				message: t('These rules of iptables on {0} have stopped packets: {1}.', machine.name, rules.join('; ')),
+				message: t('These iptables rules on {0} have dropped packets: {1}.', machine.name, rules.join('; ')),
 				because: t('the firewall blocks port {0}', port),
 				steps: [byHand(machine, text, ...rules.map(rule => ['iptables', '-D', ...rule.split(' ')]))],
 				disables: [server],

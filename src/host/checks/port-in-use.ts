@@ -15,7 +15,7 @@ const usualPorts: Readonly<Record<string, number>> = {
 /** A component exits if another program has its port, such as a load balancer on the same host, or K3s or MicroK8s beside kubeadm. */
 export default hostCheck({
 	id: 'host/port-in-use',
-	title: 'Another program uses the port of a component',
+	title: 'Port is in use by another program',
 	remedy: 'Stop the other program, or move it to another port.',
 	severity: 'error',
 	layer: 'host',
@@ -35,7 +35,7 @@ export default hostCheck({
 				const text = t('Find out what {0} is for. Then stop it, or move it to another port.', program);
 				yield {
 					message: t('{0} (PID {1}) on {2} listens on port {3} of {4}.', program, pid, name, port, one.component),
-					because: t('{0} uses its port {1}', program, port),
+					because: t('{0} is using its port {1}', program, port),
 					breaks: [one],
 					steps: [byHand(machine, text, ['ss', '-ltnp', `sport = :${port}`])],
 				};

@@ -36,7 +36,7 @@ export default hostCheck({
 					.match(/"[^"\s]+"|`[^`]+`/g)
 					?.map(word => word.replaceAll('`', '')) ?? [];
 			yield {
-				message: t('{0} on {1} runs, but does not serve the CRI.', service.component, name),
+				message: t('{0} on {1} is running, but does not serve the CRI.', service.component, name),
 				because: isDisabled
 					? t('the CRI is disabled in the configuration of {0}', service.component)
 					: (logged?.because ?? t('the CRI plugin of {0} did not load', service.component)),

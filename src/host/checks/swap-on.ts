@@ -33,8 +33,8 @@ export default hostCheck({
 		const isAllowed = fails === undefined ? inFiles.some(([, value]) => switchOf(value) === false) : !fails;
 		if (files.some(({ use }) => use === 'kubelet-config') && !isAllowed) {
 			yield {
-				message: t('{0} uses swap ({1}), with which the kubelet does not start.', name, state.swaps.join(', ')),
-				because: t('swap is on, with which the kubelet does not start'),
+				message: t('{0} uses swap ({1}), which keeps the kubelet from starting.', name, state.swaps.join(', ')),
+				because: t('swap is on, which keeps the kubelet from starting'),
 				breaks: process && state.now - process.startedAt > checkedMs ? [] : [kubelet],
 				steps: [
 					run(machine, t('Turn swap off.'), ['swapoff', '-a']),

@@ -58,7 +58,7 @@ export function findEndpointFault(
 		);
 		return {
 			message,
-			because: t('the server in {0} is {1}, where nothing listens', path, server),
+			because: t('the server in {0} is {1}, where nothing is listening', path, server),
 			steps: [byHand(machine, text)],
 		};
 	}
@@ -78,8 +78,8 @@ export function findEndpointFault(
 			: t('Diagnose the control plane nodes. If they work, check the load balancer and the firewall.');
 	return {
 		message,
-		because: (tested && describeSilence(tested, all)) ?? t('{0} does not respond', server),
-		evidence: working.map(each => t('The API server on {0} works.', each.name)),
+		because: (tested && describeSilence(tested, all)) ?? t('{0} is not responding', server),
+		evidence: working.map(each => t('The API server on {0} is up.', each.name)),
 		steps: [manual(text)],
 	};
 }

@@ -26,7 +26,7 @@ export function* compareEtcdUrls(machine: Machine): Generator<Fault> {
 		etcd.process?.flags['listen-client-urls'] === served &&
 		used.every(url => !listened.includes(url) && listened.includes(url.replace(/^\w+/, scheme)));
 	if (used.every(url => isClosedHere(url, state))) {
-		yield { ...fault, because: t('--etcd-servers is {0}, where nothing listens', urls) };
+		yield { ...fault, because: t('--etcd-servers is {0}, where nothing is listening', urls) };
 	} else if (isServedOnlyWith('https')) {
 		yield { ...fault, because: describeSchemes('--etcd-servers', '--listen-client-urls') };
 	} else if (isServedOnlyWith('http')) {

@@ -51,6 +51,7 @@ export function explainComponent(
 	return (
 		reason && {
 			machine,
+			program: one.component,
 			layer: layerOf(one),
 			components: withDependents([one], state),
 			findings: [],
@@ -151,11 +152,11 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	if (symptom) {
 		return { ...fromLog(withAllPeers(symptom, one), one, machine), layer: layerOf(one), isSymptom: true };
 	}
-	const unknown = { id: 'host/component-fails', title: t('Component fails for an unknown reason'), isSymptom: true };
+	const unknown = { id: 'host/component-fails', title: t('Not working'), isSymptom: true };
 	if (error !== undefined) {
 		return {
 			...unknown,
-			title: t('Component exits with an error'),
+			title: t('Exited with an error'),
 			isSymptom: false,
 			...quoteError(
 				t('{0} exits with this error: {1}', component, wholeMessage(error).replace(/\.$/, '')),
@@ -185,11 +186,11 @@ function describeSilentFailure(
 	const { isSaved, nodeName } = machine.state;
 	const isUnsaved = isSaved === true && !one.log;
 	const reader = one.log || one.unit ? one : (agentOf(machine.state) ?? one);
-	const state = process ? t('{0} runs, but does not work', component) : t('{0} is not running', component);
+	const state = process ? t('{0} is running, but not working', component) : t('{0} is not running', component);
 	const isKilled = log.ending === 'signal' && one.supervisor === 'static-pod';
 	return {
 		key: component,
-		because: hasDependents ? state : t('it fails for a reason that Quorum did not find'),
+		because: hasDependents ? state : t('something failed that Quorum could not identify'),
 		evidence: [
 			isRead(machine.state, 'logs') && !isUnsaved
 				? t('Quorum found no cause in its log.')
@@ -199,8 +200,8 @@ function describeSilentFailure(
 		location: isKilled ? locateOn(machine, placeIn(one, machine.state, 'livenessProbe')) : undefined,
 		steps: [
 			isUnsaved && !one.unit && nodeName !== undefined
-				? diagnoseHosts(t('Read the end of the log of {0}.', component), [nodeName])
-				: readLog(reader, machine, t('Read the end of the log of {0}.', reader.component)),
+				? diagnoseHosts(t('Read the end of the {0} log.', component), [nodeName])
+				: readLog(reader, machine, t('Read the end of the {0} log.', reader.component)),
 		],
 	};
 }

@@ -41,7 +41,7 @@ function pointAtUnit(one: HostComponent, machine: Machine, directive: string | u
 	const location = locateOn(machine, directive === undefined ? undefined : placeIn(one, machine.state, directive));
 	return {
 		...componentFails(),
-		title: t('Unit does not start its program'),
+		title: t('systemd unit cannot start its program'),
 		location,
 		steps: [
 			byHand(machine, text, ['systemctl', 'cat', unitOf(one)]),
@@ -84,7 +84,7 @@ export function explainMissingSettings(one: HostComponent, machine: Machine): Re
 	);
 	return {
 		...componentFails(),
-		title: t('Unit gives its program no settings'),
+		title: t('systemd unit passes no settings'),
 		layer: 'setup',
 		because: t('its unit gives it no settings: no flags, no --config-file, and no variables from an EnvironmentFile'),
 		evidence: [t('Its log names default.etcd, the data directory of an etcd without settings.')],

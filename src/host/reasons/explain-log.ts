@@ -47,7 +47,7 @@ function cureOnHost(advice: readonly Step[], reason: LogReason, one: HostCompone
 	const cure =
 		own.length > 0
 			? [...own, ...changeOwner(reason, one, machine)]
-			: [readLog(one, machine, t('Fix what the error says.'))];
+			: [readLog(one, machine, t('Fix the error that it logs.'))];
 	const steps = warnOnHost(reason.line, cure, machine);
 	return reason.needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine);
 }
@@ -85,10 +85,10 @@ function explainProxy(reason: LogReason, one: HostComponent, machine: Machine): 
 	);
 	return {
 		...componentFails(),
-		title: t('Proxy is in the way'),
+		title: t('Proxy is blocking the connection'),
 		key: [one.component, 'peer-proxy'],
 		layer: 'setup',
-		because: t('most likely, the proxy in {0} refuses the connections of etcd to its peers', place.text),
+		because: t("the proxy in {0} is probably refusing etcd's connections to its peers", place.text),
 		evidence: [quoteLine(reason.line), t('etcd logs this for any response 403, also for that of a proxy.')],
 		location: locateOn(machine, place),
 		steps: [byHand(machine, fix), ...startAgain(one, machine)],
@@ -142,6 +142,10 @@ export function quoteError(
 		location: locateOn(machine, flag === undefined ? undefined : placeOfFlag(one, machine.state, flag)),
 		steps: isCutLine(error)
 			? [byHand(machine, askForWholeLines())]
-			: warnOnHost(error, [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)], machine),
+			: warnOnHost(
+					error,
+					[readLog(one, machine, t('Fix the error that it logs.')), ...startAgain(one, machine)],
+					machine,
+				),
 	};
 }

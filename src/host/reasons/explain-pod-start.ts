@@ -41,7 +41,7 @@ function verdictIn(lines: readonly string[], { component, log }: HostComponent):
 		const isTooLarge = /res: |Insufficient|OutOf|enough resource/.test(line);
 		const text = isTooLarge
 			? t('Check the resource requests in the manifest. The node does not have that much.')
-			: t('Fix what the error says.');
+			: t('Fix the error that it logs.');
 		const because = t('the kubelet does not admit the pod of {0}: {1}', component, error);
 		return { ...base, because, path: isTooLarge ? 'requests:' : undefined, steps: () => [manual(text)] };
 	}
@@ -50,7 +50,7 @@ function verdictIn(lines: readonly string[], { component, log }: HostComponent):
 	}
 	const because = t('the kubelet cannot start the pod of {0}: {1}', component, error);
 	const path = /(?<![\w.-])\/[\w./-]+|(?<=exec: ")[^"]+/.exec(error)?.[0];
-	return { ...base, because, path, steps: () => [manual(t('Fix what the error says.'))] };
+	return { ...base, because, path, steps: () => [manual(t('Fix the error that it logs.'))] };
 }
 
 /** The last links of the error in a line, without the IDs that differ between attempts. */

@@ -46,6 +46,7 @@ export function explainRunning(
 	return (
 		reason && {
 			machine,
+			program: one.component,
 			layer: layerOf(one),
 			components: [one],
 			findings: [],
@@ -122,7 +123,7 @@ function describeError(
 	return [
 		...(first === undefined
 			? []
-			: [t('{0} on {1} has logged the error at least {2} times in {3}.', one.component, name, count, span)]),
+			: [t('{0} on {1} has logged the error at least {2} {2|time|times} in {3}.', one.component, name, count, span)]),
 		quoteLine(line),
 		...(path === undefined ? [] : [t('Its kubeconfig is {0}.', path)]),
 	];
@@ -135,7 +136,7 @@ function withRestart(reason: Reason, one: HostComponent, machine: Machine): Reas
 		return reason;
 	}
 	const isInManifest = manifests.some(path => reason.location?.file.endsWith(path));
-	const text = t('If you have changed its kubeconfig, end {0}. The kubelet starts it again.', component);
+	const text = t('If you have changed its kubeconfig, stop the {0} process. The kubelet starts it again.', component);
 	const restart =
 		isInManifest || !kubeconfigOf(one, machine.state)
 			? []

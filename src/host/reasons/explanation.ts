@@ -8,11 +8,11 @@ import type { Layer } from '../../model/layer.ts';
 import type { Machine } from '../analysis/machine.ts';
 
 export function fileRefused(): Variant {
-	return { id: 'host/file-refused', title: t('Component does not start because of an error in its file') };
+	return { id: 'host/file-refused', title: t('Error in a configuration file') };
 }
 
 export function componentFails(): Variant {
-	return { id: 'host/component-fails', title: t('Log of a component shows why it fails') };
+	return { id: 'host/component-fails', title: t('Failing with an error in its log') };
 }
 
 export function serviceStopped(): Variant {
@@ -20,7 +20,7 @@ export function serviceStopped(): Variant {
 }
 
 export function dataMissing(): Variant {
-	return { id: 'host/data-missing', title: t('Server has no data') };
+	return { id: 'host/data-missing', title: t('Server data is missing') };
 }
 
 export function processSuspended(): Variant {
@@ -28,20 +28,20 @@ export function processSuspended(): Variant {
 }
 
 export function wrongAddress(): Variant {
-	return { id: 'host/listens-elsewhere', title: t('Component listens at another address than its probes use') };
+	return { id: 'host/listens-elsewhere', title: t('Listen address does not match the probes') };
 }
 
 export function oldFilesInUse(): Variant {
-	return { id: 'host/not-restarted', title: t('Component still uses a file that has changed') };
+	return { id: 'host/not-restarted', title: t('Not restarted after a file changed') };
 }
 
 /** Also the IDs of the checks that report these errors. */
 export function accessFails(): Variant {
-	return { id: 'host/api-access-fails', title: t('Component has no access to the API server') };
+	return { id: 'host/api-access-fails', title: t('No access to the API server') };
 }
 
 export function errorRecurs(): Variant {
-	return { id: 'host/error-recurs', title: t('Component keeps logging an error') };
+	return { id: 'host/error-recurs', title: t('Recurring error in the log') };
 }
 
 /** The causes on a host that have no check of their own. */
@@ -62,6 +62,8 @@ export interface HostExplanation extends Variant {
 	/** JSON that is equal for the same fault on other hosts or of other components. Default: `because`. */
 	readonly key?: unknown;
 	readonly machine: Machine;
+	/** The component that has the fault. Missing for a fault of the host. */
+	readonly program?: string;
 	readonly layer: Layer;
 	readonly because: string;
 	readonly evidence: readonly string[];

@@ -1,7 +1,7 @@
-import { formatDuration } from '../../base/duration.ts';
 import type { Certificate } from '../../model/facts.ts';
 import type { Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { certificateAge, limitsInDays, type Validity } from '../../model/certificate-age.ts';
 
 export interface Expiry {
@@ -18,7 +18,7 @@ export function expiryOf(validity: Validity, now: number, warnDays: number, erro
 		return undefined;
 	}
 	if (state === 'expiring') {
-		return { severity, words: t('expires in {0}, on {1}', formatDuration(leftMs), date) };
+		return { severity, words: t('expires in {0}, on {1}', formatRoughly(leftMs), date) };
 	}
 	return {
 		severity,

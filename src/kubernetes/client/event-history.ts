@@ -33,7 +33,13 @@ export async function writeEventHistory(
 	await writeOwnFile(path, Buffer.concat([damaged, Buffer.from(await finish(linesOf(events)))]));
 	return unreadable.length === 0
 		? []
-		: [t('{0} lines of the event history cannot be read. They are kept at the start of {1}.', unreadable.length, path)];
+		: [
+				t(
+					'{0} {0|line|lines} of the event history cannot be read. {0|It is|They are} kept at the start of {1}.',
+					unreadable.length,
+					path,
+				),
+			];
 }
 
 async function bytesOf(path: string): Promise<Buffer> {

@@ -192,7 +192,7 @@ export async function* rawPages(
 		}
 		if (next !== undefined && performance.now() > endsAt) {
 			throw new ExpectedError(
-				t('{0}: the list did not end within {1} minutes.', resourceInWords(resource), maxListMs / 60_000),
+				t('{0}: the list did not end within {1} {1|minute|minutes}.', resourceInWords(resource), maxListMs / 60_000),
 			);
 		}
 		yield list;

@@ -17,7 +17,7 @@ export function certificateMadeFor({ client }: Pick<OpenCluster, 'client'>, clus
 	const where = { namespace: cluster.namespace, name: secret };
 	return {
 		note: t(
-			'An etcd client certificate, valid for {0} minutes, was issued in memory with the key in secret {1}.',
+			'An etcd client certificate, valid for {0} {0|minute|minutes}, was issued in memory with the key in secret {1}.',
 			minutes,
 			`${where.namespace}/${secret}`,
 		),

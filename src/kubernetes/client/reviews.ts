@@ -3,11 +3,11 @@ import { PermissionError } from '../../model/permission.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { ProbeError } from '../../net/request-failure.ts';
-import { ApiError, type ApiClient } from './api-client.ts';
+import { ApiError, type ApiClient, type ApiReader } from './api-client.ts';
 import { apiCalls, type Review } from './calls.ts';
 
 /** Asks the API server whether the user has a permission. */
-export async function isAllowed(client: ApiClient, review: Review, signal: AbortSignal): Promise<boolean> {
+export async function isAllowed(client: ApiReader, review: Review, signal: AbortSignal): Promise<boolean> {
 	const status = await statusOf(client.json(apiCalls.review(review), signal));
 	if (typeof status['allowed'] !== 'boolean') {
 		throw new ExpectedError(t('The API server did not report whether this user has permission.'));

@@ -3,6 +3,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { ageOf } from '../analysis/time.ts';
 import { fieldOf, type KubeObject, numberOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { quorumOf } from '../../model/members.ts';
 
 /** A condition that KubeadmControlPlane requires before it replaces an unhealthy Machine. */
@@ -82,7 +83,7 @@ function retryRules(machine: KubeObject, controlPlane: KubeObject, now: number):
 			isMet: age >= period * 1000,
 			words: t(
 				'The last remediation was {0} ago; retryPeriod is {1}.',
-				formatDuration(age),
+				formatRoughly(age),
 				formatDuration(period * 1000),
 			),
 		},

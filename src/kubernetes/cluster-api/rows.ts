@@ -174,7 +174,7 @@ function groupOfRows(first: ClusterApiRow, group: readonly ClusterApiRow[]): Clu
 		.at(-1);
 	return {
 		...columns,
-		label: `${first.label.startsWith('!! DELETED !!') ? '!! DELETED !! ' : ''}${t('{0} Machines...', group.length)}`,
+		label: `${first.label.startsWith('!! DELETED !!') ? '!! DELETED !! ' : ''}${t('{0} {0|Machine|Machines}...', group.length)}`,
 		...sum('available'),
 		...sum('ready'),
 		...sum('upToDate'),

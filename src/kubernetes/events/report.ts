@@ -1,5 +1,4 @@
 import { atOnce } from '../../base/at-once.ts';
-import { formatDuration } from '../../base/duration.ts';
 import { correlateEvents, type EventLink } from './correlation.ts';
 import { type EventFilter, filterEvents } from './filter.ts';
 import { type EventGroup, type EventGrouping, groupingEvents } from './groups.ts';
@@ -9,6 +8,7 @@ import type { Finding } from '../../model/finding.ts';
 import { type KubeEvent, readingEvents } from './events.ts';
 import { byUid } from '../analysis/owners.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 
 /** The events of a cluster in rows, with links to findings. */
 export interface EventReport {
@@ -75,7 +75,7 @@ function notesOn(events: readonly KubeEvent[], groups: readonly EventGroup[], no
 	const oldest =
 		events.length === 0
 			? t('The API server returned no events.')
-			: t('The oldest event is {0} old.', formatDuration(now - first));
+			: t('The oldest event is {0} old.', formatRoughly(now - first));
 	const forgets = t('The API server keeps events for one hour unless --event-ttl is set.');
 	const bounds = groups.some(({ isLowerBound }) => isLowerBound)
 		? [t('Counts with ≥ are lower bounds: the component that reported these events did not send all of them.')]

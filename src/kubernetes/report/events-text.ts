@@ -19,7 +19,7 @@ export function eventsToText({ takenAt, cluster, groups, links, notes }: EventRe
 		groups.length === 0 ? [t('No matching events.')] : lines,
 		[
 			t(
-				'{0} rows, {1} events',
+				'{0} {0|row|rows}, {1} {1|event|events}',
 				groups.length,
 				groups.reduce((sum, { count }) => sum + count, 0),
 			),
@@ -43,9 +43,9 @@ export function rowWords({ count, isLowerBound, object, objects, namespace }: Ev
 function rowLine(group: EventGroup, now: number): string {
 	const { severity, first, last, objects, reason, nodes } = group;
 	const { count, about } = rowWords(group);
-	const where = nodes.length === 0 ? '' : nodes.length > 3 ? t('{0} nodes', nodes.length) : nodes.join(', ');
+	const where = nodes.length === 0 ? '' : nodes.length > 3 ? t('{0} {0|node|nodes}', nodes.length) : nodes.join(', ');
 	const span = first === last ? shortAge(now - last) : `${shortAge(now - last)}…${shortAge(now - first)}`;
-	const many = objects.length > 1 ? t('{0} objects', objects.length) : '';
+	const many = objects.length > 1 ? t('{0} {0|object|objects}', objects.length) : '';
 	return [severityWord(severity), count, span, about, reason, many, where].filter(part => part !== '').join('  ');
 }
 

@@ -22,7 +22,7 @@ export interface PodFailure extends IdlePod {
 	readonly variant: Variant;
 }
 
-type Described = Pick<Proposed<ManualStep>, 'effect' | 'impact' | 'action' | 'evidence'>;
+type Described = Pick<Proposed<ManualStep>, 'about' | 'effect' | 'impact' | 'action' | 'evidence'>;
 
 /** The causes for failing pods of the control plane, as far as the API shows them. Those with the same reason become one. */
 export function proposeForPods(
@@ -118,13 +118,16 @@ function describeFailures(alike: readonly PodFailure[], idle: readonly string[],
 	const [what, where] = [namesOf(alike.map(({ component }) => component)), namesOf(nodes)];
 	const inTurn = t('Change one node at a time, and wait until its pod is ready.');
 	return {
+		about: t('{0} on {1}', what, where),
 		effect: hasApiServer
 			? t('No API server is ready')
-			: (describeIdleControllers(stopped) ?? t('{0} on {1} does not work', what, where)),
+			: (describeIdleControllers(stopped) ?? t('{0} on {1} is not working', what, where)),
 		impact: hasApiServer ? 'api-server' : stopped.length > 0 ? 'workloads' : 'redundancy',
 		evidence: [
 			...alike.slice(0, 1).map(({ pod, reason }) => t('Pod {0}: {1}', pod, quoteLine(reason.line))),
-			...(alike.length > 1 ? [t('These pods fail in the same way: {0}.', alike.map(({ pod }) => pod).join(', '))] : []),
+			...(alike.length > 1
+				? [t('These pods are failing in the same way: {0}.', alike.map(({ pod }) => pod).join(', '))]
+				: []),
 		],
 		action: [
 			...[...fixes.values()].map((step, index) =>

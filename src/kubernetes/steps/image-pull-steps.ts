@@ -25,10 +25,10 @@ const newSecret = 'registry-login';
 
 export function pullSteps(group: PullGroup, lists: Lists, at: Installation): ManualStep[] {
 	const { reason, pulls } = group;
-	const retry = manual(t('Wait for the next attempt of the kubelet, which takes at most 5 minutes.'));
+	const retry = manual(t('Wait for the kubelet to retry, which takes at most 5 minutes.'));
 	const remedy = reason
 		? renderRemedy(reason.rule.remedy, at, reason.server)
-		: t('Read the end of the message. The log of the container runtime on the node has more.');
+		: t('Read the end of the message. The container runtime log on the node has more.');
 	if (!pulls[0].container) {
 		return [
 			...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists, at) : []),

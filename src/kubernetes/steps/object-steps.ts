@@ -33,17 +33,17 @@ export function scaleUp(workload: KubeObject): Step {
 export function repairPod(lists: Lists, pod: KubeObject, { log }: Pick<PodFailure, 'log'>): ManualStep[] {
 	const previous = log?.isPrevious ? ['--previous'] : [];
 	const read = log
-		? manual(t('Read the log of the pod, and fix what it reports.'), {
+		? manual(t("Read the pod's log, and fix what it reports."), {
 				calls: [onObject('logs', pod, `--container=${log.container}`, '--tail=50', ...previous)],
 			})
-		: manual(t('Read the events of the pod, and fix what they report.'), { calls: [onObject('describe', pod)] });
+		: manual(t("Read the pod's events, and fix what they report."), { calls: [onObject('describe', pod)] });
 	const workload = lookUp(lists, topWorkload(lists, namedOf(pod)));
 	const wasChanged = workload?.kind !== 'Pod' && workload?.kind !== 'Job' && (workload?.metadata.generation ?? 1) > 1;
 	if (!workload || !wasChanged) {
 		return [read];
 	}
 	const undo = manual(
-		t('If it fails since the last change of {0} {1}, roll back.', workload.kind, shortName(workload)),
+		t('If it has been failing since the last change to {0} {1}, roll back.', workload.kind, shortName(workload)),
 		{
 			calls: [onObject(['rollout', 'undo'], workload)],
 		},
@@ -83,6 +83,8 @@ export function retryCreation(workloads: readonly Named[], now: number): Step[] 
 			`${retryAnnotation}=${new Date(now).toISOString()}`,
 		),
 	);
-	const text = t('Controllers try again within 17 minutes. A new annotation makes them try now, and restarts no pod.');
+	const text = t(
+		'Controllers retry within 17 minutes. A new annotation makes them retry now, without restarting any pod.',
+	);
 	return [{ kind: 'run', text, calls }];
 }

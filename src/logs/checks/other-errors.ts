@@ -9,7 +9,7 @@ const maxGroups = 10;
 export default check({
 	id: 'log/other-errors',
 	title: 'Other errors in the log',
-	remedy: 'Read the log lines, and search the issues of the program for their text.',
+	remedy: 'Read the log lines, and search for their text in the issue tracker of the program.',
 	severity: 'warning',
 	isCatchAll: true,
 	needs: ['logs'],
@@ -22,14 +22,18 @@ export default check({
 					...(group.isFatal && {
 						severity: group.isBeforeStart ? 'info' : 'error',
 						remedy: t(
-							'The process ended with this error. Read the lines before it, and search the issues of the component for its text.',
+							'The process ended with this error. Read the lines before it, and search for its text in the issue tracker of the component.',
 						),
 					}),
 				};
 			}
 			if (log.otherErrors.length > maxGroups) {
 				yield {
-					message: t('{0}: {1} more types of errors.', nameOfLog(log.document), log.otherErrors.length - maxGroups),
+					message: t(
+						'{0}: {1} more {1|type|types} of errors.',
+						nameOfLog(log.document),
+						log.otherErrors.length - maxGroups,
+					),
 					subject: { kind: 'file', document: log.document },
 				};
 			}

@@ -15,7 +15,7 @@ export const hostFailures = [
 		meanings: [
 			{
 				layer: 'setup',
-				because: '{0} cannot listen on {4}, because another process uses it',
+				because: '{0} cannot listen on {4}: another process is using it',
 				remedy: byInstallation({
 					usual: 'Check which process uses {4} (`ss -ltnp`).',
 					talos: 'Check which process uses the port (`talosctl --nodes=NODE netstat --listening --programs`).',
@@ -23,7 +23,7 @@ export const hostFailures = [
 			},
 			{
 				layer: 'setup',
-				because: '{0} cannot listen on its port, because another process uses it',
+				because: '{0} cannot listen on its port: another process is using it',
 				remedy: byInstallation({
 					usual: 'Check which process uses its port (`ss -ltnp`).',
 					talos: 'Check which process uses the port (`talosctl --nodes=NODE netstat --listening --programs`).',
@@ -36,8 +36,8 @@ export const hostFailures = [
 		pattern: /bind: cannot assign requested address/,
 		meanings: worded(
 			[
-				{ because: '{0} cannot listen on {4}, because this host does not have that address' },
-				{ because: '{0} cannot listen on its port, because this host does not have that address' },
+				{ because: '{0} cannot listen on {4}: this host does not have that address' },
+				{ because: '{0} cannot listen on its port: this host does not have that address' },
 			],
 			{
 				layer: 'host',
@@ -53,18 +53,15 @@ export const hostFailures = [
 	{
 		id: 'no-space',
 		pattern: /no space left on device|disk quota exceeded/,
-		meanings: worded(
-			[{ because: '{0} cannot write {3}, because the disk is full' }, { because: 'the disk of {0} is full' }],
-			{
-				layer: 'host',
-				remedy: byInstallation({
-					usual:
-						'Check `df -h` and `df -i`, and free space on that file system, for example old logs and unused images. Do not delete files in the data directory of etcd.',
-					talos:
-						'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.',
-				}),
-			},
-		),
+		meanings: worded([{ because: '{0} cannot write {3}: the disk is full' }, { because: 'the disk of {0} is full' }], {
+			layer: 'host',
+			remedy: byInstallation({
+				usual:
+					'Check `df -h` and `df -i`, and free space on that file system, for example old logs and unused images. Do not delete files in the data directory of etcd.',
+				talos:
+					'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.',
+			}),
+		}),
 		ofPull: {
 			id: 'no-space',
 			fault: 'node',
@@ -136,7 +133,7 @@ export const hostFailures = [
 		meanings: [
 			{
 				layer: 'host',
-				because: '{0} cannot start a process or thread, because a limit on their number is reached',
+				because: '{0} cannot start a process or thread: the limit is reached',
 				remedy: byInstallation({
 					usual:
 						'Find the process with the most threads (`ps -eo nlwp,pid,comm --sort=-nlwp`). Compare the total with kernel.pid_max, kernel.threads-max and TasksMax of the unit.',

@@ -5,12 +5,12 @@ import { aimedAt, isRemote, type CallMeaning, type FailureRow, type MeaningRow, 
 export const runtimeSilent: MeaningRow = {
 	when: aimedAt('runtime'),
 	isUnanswered: true,
-	because: 'the container runtime does not respond to {0} at {4}',
+	because: 'the container runtime is not responding to {0} at {4}',
 };
 
 const runtimeUnreachable: readonly MeaningRow[] = [
 	runtimeSilent,
-	{ when: aimedAt('runtime'), isUnanswered: true, because: 'the container runtime does not respond to {0}' },
+	{ when: aimedAt('runtime'), isUnanswered: true, because: 'the container runtime is not responding to {0}' },
 ];
 
 const unreachable: readonly MeaningRow[] = [
@@ -160,7 +160,9 @@ export const timeout = {
 export const notReady = {
 	id: 'not-ready',
 	pattern: /failed to get apiserver \/healthz status|apiserver not ready/,
-	meanings: [{ when: aimedAt('api-server'), isUnanswered: true, because: '{0} waits for {1}, which is not ready' }],
+	meanings: [
+		{ when: aimedAt('api-server'), isUnanswered: true, because: '{0} is waiting for {1}, which is not ready' },
+	],
 } as const satisfies FailureRow;
 
 export const closed = {

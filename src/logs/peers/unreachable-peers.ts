@@ -44,7 +44,7 @@ export function explainUnreachablePeers(
 	const mayBeAlone = isAlone || peers.length > 1;
 	const mayBeLost = mayBeAlone && stateOf(facts)?.reads !== 'work';
 	return {
-		because: isAlone ? t('{0} has no quorum, because {1}', name, list) : list,
+		because: isAlone ? t('{0} has no quorum: {1}', name, list) : list,
 		steps: at => [
 			manual(t('Check whether etcd runs on these hosts, then the network path and the firewall to their peer ports.')),
 			...(mayBeLost ? [manual(renderRemedy(withoutMajority, at))] : []),

@@ -37,5 +37,5 @@ function markPagerCuts(lines: readonly CopiedLine[]): readonly CopiedLine[] {
 }
 
 export function askForWholeLines(): string {
-	return t('The pager has cut the error. Run the command again with `--no-pager --full`, and inspect that output.');
+	return t('The pager cut off the error. Run the command again with `--no-pager --full`, and inspect that output.');
 }

@@ -88,7 +88,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/data-corrupt',
 		title: 'Members have different data',
-		because: 'the members of etcd have different data',
+		because: 'the etcd members have different data',
 		remedy: composed(
 			'Stop writes if you can.',
 			'Compare the members at one revision with `quorum diagnose --deep`.',

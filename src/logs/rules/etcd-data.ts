@@ -38,7 +38,7 @@ const dataLocked: Explanation = {
 const databaseAwaited: Explanation = {
 	id: 'etcd-database-awaited',
 	layer: 'etcd',
-	because: '{0} waits for its database: another process has locked it, or it loads very slowly',
+	because: '{0} is waiting for its database, which is locked by another process or loading very slowly',
 	remedy: dataLocked.remedy,
 };
 

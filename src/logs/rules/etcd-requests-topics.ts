@@ -47,7 +47,7 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/health-failing',
 		title: 'Health checks failed',
-		because: 'the health checks of etcd fail',
+		because: 'etcd health checks are failing',
 		isUrgent: true,
 		remedy: 'Check the other log lines from the same time. The kubelet restarts a member whose health check fails.',
 		severity: 'warning',

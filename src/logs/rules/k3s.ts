@@ -51,7 +51,7 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			id: 'k3s-token',
 			pattern:
 				/encrypted with different token|token CA hash does not match|\/v1-(?:k3s|rke2)\/server-bootstrap: 401 Unauthorized|preparing server: .{0,100}401:? Unauthorized/,
-			because: 'the token of {0} is not the token of the cluster',
+			because: 'the {0} token does not match the cluster token',
 			remedy: copyToken,
 		},
 		{
@@ -121,13 +121,13 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			id: 'k3s-name-taken',
 			pattern: /duplicate node name found/,
 			layer: 'etcd',
-			because: 'etcd already has a member with the node name of this server',
+			because: 'etcd already has a member with the same node name',
 			remedy: composed(
 				'Set a unique `node-name`.',
 				onlyIf(
 					'Continue only if this server takes the place of one that no longer exists.',
 					discarding(
-						'Delete the Node of that one. If that Node is already gone, find the old member with `quorum member list`, and run `quorum member remove NAME`. Its plan checks the quorum.',
+						'Delete the Node of the old server. If that Node is already gone, find the old member with `quorum member list`, and run `quorum member remove NAME`. Its plan checks the quorum.',
 					),
 				),
 			),
@@ -183,7 +183,7 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			id: 'k3s-containerd-exits',
 			pattern: /^containerd exited: (?:exit status [1-9]|signal: (?!terminated))/,
 			layer: 'runtime',
-			because: 'the containerd of {0} has exited',
+			because: 'the containerd embedded in {0} has exited',
 			remedy: composed(
 				'Read agent/containerd/containerd.log in the data directory. If agent/etc/containerd has a template for config.toml, check that first.',
 				dataDirectory,
@@ -257,7 +257,7 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			...withoutEtcd,
 			id: 'k3s-etcd-silent',
 			pattern: /^Failed to check local etcd status/,
-			because: 'the etcd of this server does not respond to {0}',
+			because: 'the etcd of this server is not responding to {0}',
 		},
 		{
 			...withoutEtcd,

@@ -79,7 +79,7 @@ export const kubeadmRules: readonly LogRule[] = rulesOf(
 			pattern: /etcd cluster is not healthy|error syncing endpoints with etc/,
 			layer: 'etcd',
 			target: 'etcd',
-			because: 'a member of etcd does not respond to {0}',
+			because: 'an etcd member is not responding to {0}',
 			remedy: composed(
 				'Run `quorum diagnose` on the node of that member, and check that port 2379 is open.',
 				onlyIf(

@@ -186,7 +186,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					layer: 'setup',
 					target: 'file',
 					counts: 'while-logged',
-					because: '{0} does not accept a manifest: {1}',
+					because: '{0} rejects a manifest: {1}',
 					remedy: remedies.correctFile,
 				},
 			],
@@ -236,7 +236,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			id: 'kubelet-name-changed',
 			pattern:
 				/node "?([^\s"]+)"? (?:is not allowed to|cannot) modify node "?([^\s"]+)|User "system:node:([^"]+)" cannot .{0,200}(?:can only access (?:node lease|CSINode) with the same name|only its own Node object)/,
-			because: 'the certificate of {0} is for the node {1}, but the node now has another name',
+			because: 'the {0} certificate was issued for node {1}, but the node has a different name now',
 			remedy: 'Restore the previous host name, or set --hostname-override to the name in the certificate.',
 		},
 		{

@@ -9,7 +9,7 @@ export const programTopics = [
 		id: 'log/start-refused',
 		title: 'Process failed to start',
 		because: '{0} fails to start',
-		remedy: 'Fix what the error says.',
+		remedy: 'Fix the error that it logs.',
 		// K3s and RKE2 keep these files in the data directory of etcd.
 		isHarmless: (_log, { details }) =>
 			details.length > 0 &&
@@ -75,8 +75,8 @@ export const programTopics = [
 	/** The node becomes NotReady, and its pods are not started or stopped any more. */
 	{
 		id: 'log/runtime-unhealthy',
-		title: 'Container runtime does not respond to the kubelet',
-		because: 'the container runtime does not respond to {0}',
+		title: 'Container runtime is not responding to the kubelet',
+		because: 'the container runtime is not responding to {0}',
 		remedy: remedies.slowRuntime,
 		severity: 'error',
 		isRepeated: true,

@@ -65,7 +65,7 @@ export const programRules: readonly LogRule[] = [
 				pattern: /defined: -+(?<flag>[\w-]+)/,
 				components: ['etcd'],
 				needsComponent: true,
-				because: '{0} does not start: etcd has no flag "{1}"',
+				because: '{0} cannot start: etcd has no flag "{1}"',
 				unknownName: 'flag',
 				remedy: 'Correct or remove the flag in the configuration of {0}.',
 			},

@@ -43,11 +43,14 @@ const approveOnOpenShift = composed(
 export const remedies = {
 	...everywhere,
 	wrongValue: withLint(command =>
-		t('Correct it. This version may no longer support it. `{0}` shows the line of the configuration file.', command),
+		t(
+			'Correct the value. This version may no longer support it. `{0}` shows the line in the configuration file.',
+			command,
+		),
 	),
 	wrongArgument: withLint(command =>
 		t(
-			'Correct or remove it. It may be removed in this version. `{0}` shows the line of the configuration file.',
+			'Remove this setting, or correct its name. This version may have dropped it. `{0}` shows the line in the configuration file.',
 			command,
 		),
 	),
@@ -104,7 +107,7 @@ export const remedies = {
 		),
 	),
 	diagnoseNode: onNode(
-		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It finds the lowest layer that is broken.',
+		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It checks the node from the disk up.',
 	),
 	swap: composed(
 		byInstallation({

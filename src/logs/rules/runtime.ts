@@ -97,7 +97,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			target: 'runtime',
 			kind: 'symptom',
-			because: 'the container runtime does not respond to {0} at {1}',
+			because: 'the container runtime is not responding to {0} at {1}',
 			remedy: byInstallation({
 				usual: 'Check `systemctl status docker`, and start it.',
 				talos: 'This installation does not use Docker. Remove the setting that selects it.',

@@ -81,7 +81,7 @@ function obstacleOn(node: SurveyedNode): string | undefined {
 function obstacleAmong(node: SurveyedNode, nodes: readonly SurveyedNode[]): string | undefined {
 	const [first = node] = nodes;
 	if (clusterOf(node) !== clusterOf(first)) {
-		return t('It has another CA than {0}. Name the nodes of one cluster.', first.host.name);
+		return t('Its CA differs from that of {0}. Name only nodes of one cluster.', first.host.name);
 	}
 	if (nodes.some(other => other !== node && other.host.name === node.host.name)) {
 		return t('This host is named twice.');

@@ -56,7 +56,7 @@ export function renewalPlan(nodes: readonly SurveyedNode[], isKubeletOnly: boole
 			...kubelets.map(node => renewKubelet(node, signer)),
 			...inPart(t('Restart the kubelets, so that failed pods start without delay'), down.map(wake)),
 			...inPart(t('Restart the control plane, one node at a time'), planes.map(restart)),
-			...inPart(t('Verify the dates that are served'), planes.map(verify)),
+			...inPart(t('Verify the expiry dates of the served certificates'), planes.map(verify)),
 		],
 		losses: [],
 	};
@@ -168,7 +168,7 @@ function restart(node: SurveyedNode): Step {
 for c in kube-apiserver kube-controller-manager kube-scheduler; do
 	[ ! -e /etc/kubernetes/manifests/$c.yaml ] || [ -n "$(pids "$(printf %.15s $c)")" ] || { echo $c; exit 1; }
 done`),
-		t('The control plane runs.'),
+		t('The control plane is running.'),
 		t('Not running on {0}:', name),
 	);
 	const isReady = condition(

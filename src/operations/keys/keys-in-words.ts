@@ -14,7 +14,7 @@ export const maxListedKeys = 100;
 const maxCharacters = 300;
 
 export function countKeys(count: number): string {
-	return count === 1 ? t('1 key') : t('{0} keys', count);
+	return t('{0} {0|key|keys}', count);
 }
 
 /** One line for each key. */

@@ -81,6 +81,12 @@ export function mustCompact(state: ClusterState): boolean {
 	);
 }
 
+/** Whether the data fills the quota, or there is neither an alarm to disarm nor space to gain. */
+export function isQuotaTheWay(state: ClusterState): boolean {
+	const hasAlarm = state.alarms.some(({ alarm }) => alarm === 'NOSPACE');
+	return mustCompact(state) || (!hasAlarm && !liveVoters(state).some(gainsSpace));
+}
+
 /** Resolves NOSPACE: saves a snapshot, compacts if necessary, defragments, and then disarms the alarm. */
 export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan {
 	const raised = knownAlarms(state).filter(({ alarm }) => alarm === 'NOSPACE');
@@ -112,7 +118,7 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 				: [t('Not defragmented, because there is little to gain: {0}.', skipped.join(', '))]),
 			...(fragmented.length === 0 ? [] : defragmentationNotes(state, fragmented)),
 			...(quotaBytes !== undefined && needsEveryVoter(state)
-				? [t('The cluster tolerates no failure, so it is not available while a member restarts with the new quota.')]
+				? [t('The cluster has no redundancy, so it is unavailable while a member restarts with the new quota.')]
 				: []),
 			...(revision === undefined ? [] : compactionNotes(revision, revision)),
 			...othersNote(state, raised),

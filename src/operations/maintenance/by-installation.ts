@@ -78,7 +78,7 @@ export function assertMayRemove(state: ClusterState, member: MemberState): void 
 	const manager = findManager(state);
 	if (manager && isLive(member)) {
 		assertOnlyOfNode(state, member);
-		const reason = t('{0} manages the members, and {1} still runs.', nameOf(manager), nameOrId(member));
+		const reason = t('{0} manages the members, and {1} is still running.', nameOf(manager), nameOrId(member));
 		const others = liveVoters(state).filter(({ id }) => id !== member.id);
 		const isVoteNeeded = others.length <= voters(state).length / 2;
 		refuse(reason, leaveCluster(manager, targetOf(state, member), isVoteNeeded));

@@ -21,7 +21,7 @@ export function compactPlan(state: ClusterState, wanted?: number): Plan {
 	}
 	return planFor(state, 'compact', {
 		title: t('Compact to revision {0}', revision),
-		notes: compactionNotes(revision, newest),
+		notes: [...compactionNotes(revision, newest), ...notesWithoutDefragmentation()],
 		steps: [compactStep(state, revision)],
 		losses: [compactionLoss(revision)],
 	});
@@ -38,6 +38,12 @@ export function compactionNotes(revision: number, newest: number): string[] {
 			'Watches and lists that continue from a revision below {0} fail and must restart, including Kubernetes informers.',
 			revision,
 		),
+	];
+}
+
+/** A plan that frees space also defragments, and needs neither of these. */
+function notesWithoutDefragmentation(): string[] {
+	return [
 		t('The database file does not shrink: the space becomes free inside the file. Defragment to shrink the file.'),
 		t(
 			'kube-apiserver compacts automatically every five minutes, to the revision that was the latest five minutes earlier.',

@@ -27,7 +27,7 @@ export function defragmentPlan(state: ClusterState, wanted: readonly string[] = 
 		title:
 			members.length === 1
 				? t('Defragment {0}', nameOrId(members[0] ?? { name: '', id: '' }))
-				: t('Defragment {0} members', members.length),
+				: t('Defragment {0} {0|member|members}', members.length),
 		notes: [...gains(members), ...defragmentationNotes(state, members)],
 		steps: defragmentSteps(state, members),
 		losses: [],
@@ -122,7 +122,7 @@ export function defragmentationNotes(state: ClusterState, members: readonly Live
 		...(state.exec && voters(state).length === 1
 			? [t('The API server needs this member, so it does not respond either. The plan waits until it is back.')]
 			: []),
-		t('Each member needs as much free disk space as its database has in use.'),
+		t('Each member needs free disk space equal to the in-use size of its database.'),
 		...bugNote(members),
 	];
 }
@@ -132,7 +132,7 @@ function interruptionNote(state: ClusterState): string {
 		case 1:
 			return t('The cluster has only one member. Reads and writes are blocked during defragmentation.');
 		case 2:
-			return t('Two voters tolerate no failure. Reads and writes can be blocked during each defragmentation.');
+			return t('Two voters have no redundancy. Reads and writes can be blocked during each defragmentation.');
 		default:
 			return t(
 				'Each member stops serving requests while it is defragmented; the other members continue. Clients that retry are not affected.',

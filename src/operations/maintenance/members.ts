@@ -111,7 +111,7 @@ function matchNote(state: ClusterState, member: MemberState): string {
 	const newest = Math.max(1, ...liveVoters(state).map(({ status }) => status.raftIndex));
 	return member.status
 		? t(
-				'The learner has applied {0} of {1} entries ({2} %). etcd requires {3} % for a promotion.',
+				'The learner has applied {0} of {1} {1|entry|entries} ({2} %). etcd requires {3} % for a promotion.',
 				member.status.raftAppliedIndex,
 				newest,
 				Math.floor((member.status.raftAppliedIndex / newest) * 100),

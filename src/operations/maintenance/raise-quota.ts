@@ -28,7 +28,7 @@ export function raiseQuotaPlan(state: ClusterState, quotaBytes: number, placeOf:
 	return planFor(state, 'raise-quota', {
 		title: t('Raise the space quota to {0}', formatBytes(quotaBytes)),
 		notes: needsEveryVoter(state)
-			? [t('The cluster tolerates no failure, so it is not available while a member restarts with the new quota.')]
+			? [t('The cluster has no redundancy, so it is unavailable while a member restarts with the new quota.')]
 			: [],
 		steps: members.map(member => quotaStep(state, member, quotaBytes, { placeOf })),
 		losses: [],

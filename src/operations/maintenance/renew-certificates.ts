@@ -30,7 +30,7 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 		title,
 		notes: isRestart
 			? needsEveryVoter(state)
-				? [t('The cluster tolerates no failure, so it is not available while {0} restarts.', name)]
+				? [t('The cluster has no redundancy, so it is unavailable while {0} restarts.', name)]
 				: []
 			: [t('etcd uses the new certificates for new connections without a restart. The CA does not change.')],
 		steps: [

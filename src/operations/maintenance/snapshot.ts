@@ -154,7 +154,7 @@ function verifyStep(state: ClusterState, member: LiveMember, path: string, timeo
 function pruneStep({ id }: ClusterState, folder: string, keep: number): Step {
 	return {
 		id: 'prune-snapshots',
-		title: t('Keep the latest {0} snapshots of this cluster in {1} and delete older ones', keep, folder),
+		title: t('Keep the latest {0} {0|snapshot|snapshots} of this cluster in {1} and delete older ones', keep, folder),
 		action: { kind: 'file', operation: 'prune-snapshots', folder, clusterId: id, keep },
 		command: shellCommand(['ls', '-t', ...operands(folder)]),
 		canRepeat: true,

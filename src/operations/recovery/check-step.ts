@@ -32,7 +32,7 @@ export function checkStep(host: ActHost, bytes: number, guards: readonly Conditi
 		canStartPods,
 		t('Neither the kubelet nor the container runtime has failed on {0}.', name),
 		t(
-			'The kubelet or the container runtime does not run on {0}, so etcd could not start again. Find the cause with:',
+			'The kubelet or the container runtime is not running on {0}, so etcd could not start again. Find the cause with:',
 			name,
 		),
 	);

@@ -284,7 +284,7 @@ function methodsOf(
 		...(stopsLeader && { stopsLeader }),
 		reasons: [
 			t(
-				'{0} of {1} voters have usable files, {2} are required.',
+				'{0} of {1} {1|voter|voters} {0|has|have} usable files, {2} {2|is|are} required.',
 				idsOf(sound.filter(({ rank }) => canStart(rank))).size,
 				voters,
 				needed,
@@ -308,7 +308,7 @@ function methodsOf(
 		kind: 'start',
 		reasons: [
 			t(
-				'{0} of {1} voters have usable files, {2} are required. If you start them together, they have quorum.',
+				'{0} of {1} {1|voter|voters} {0|has|have} usable files, {2} {2|is|are} required. If you start them together, they have quorum.',
 				idsOf(startable).size,
 				voters,
 				needed,
@@ -320,7 +320,7 @@ function methodsOf(
 	const connect: Way = {
 		kind: 'connect',
 		reasons: [
-			t('{0} of {1} voters are running, {2} are required.', running.size, voters, needed),
+			t('{0} of {1} {1|voter|voters} {0|is|are} running, {2} {2|is|are} required.', running.size, voters, needed),
 			isAsked
 				? t('None of them has a leader. Check the connections between them.')
 				: t(

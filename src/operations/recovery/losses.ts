@@ -91,7 +91,14 @@ export function listOwnKeys(hosts: readonly Assessed[]): string[] {
 		return [
 			...keys.map(key => t('Only on {0}: {1}', host.name, key)),
 			...(count > kept.length
-				? [t('Only on {0}: {1} more keys. `{2}` lists all of its keys.', host.name, count - kept.length, command)]
+				? [
+						t(
+							'Only on {0}: {1} more {1|key|keys}. `{2}` lists all of its keys.',
+							host.name,
+							count - kept.length,
+							command,
+						),
+					]
 				: []),
 		];
 	});
@@ -128,7 +135,13 @@ function unlistedOf(seen: readonly Assessed[]): string[] {
 	return seen.flatMap(({ host, disk }) => {
 		const { count = 0, kept = [] } = disk?.log?.uncommitted ?? {};
 		return count > kept.length
-			? [t('{0} more entries in the log of {1}. Their keys are not listed here.', count - kept.length, host.name)]
+			? [
+					t(
+						'{0} more {0|entry|entries} in the log of {1}. {0|Its|Their} keys are not listed here.',
+						count - kept.length,
+						host.name,
+					),
+				]
 			: [];
 	});
 }

@@ -256,7 +256,7 @@ export function restorableNotes({
 			? [t('{0} does not match this cluster: it is from another cluster, or from before an earlier restore.', path)]
 			: []),
 		t(
-			'{0} was read completely: {1}, {2} entries, latest revision {3}, SHA-256 {4}.',
+			'{0} was read completely: {1}, {2} {2|entry|entries}, latest revision {3}, SHA-256 {4}.',
 			path,
 			formatBytes(bytes),
 			keys,

@@ -73,7 +73,7 @@ export function undoNotes(
 	return [
 		t('The present state was copied to this machine. To undo the restore, restore {0}.', best.database.path),
 		...(unapplied.length > 0
-			? [t('That copy lacks the {0} entries at the end of the possible data loss.', unapplied.length)]
+			? [t('That copy lacks the {0} {0|entry|entries} at the end of the possible data loss.', unapplied.length)]
 			: []),
 	];
 }

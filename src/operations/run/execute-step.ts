@@ -2,7 +2,7 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import { conditionInWords } from '../condition-in-words.ts';
-import type { Executor, Executors, Seen, StepRun } from '../executor.ts';
+import { PlanOutdated, type Executor, type Executors, type Seen, type StepRun } from '../executor.ts';
 import type { Standing, StepOutcome } from '../journal.ts';
 import type { Condition, IfStuck, Step } from '../plan.ts';
 import type { PlanHost } from './plan-host.ts';
@@ -12,6 +12,7 @@ export interface StepEnd {
 	readonly reported?: string;
 	readonly freedBytes?: number;
 	readonly stoppedBeforeAction?: boolean;
+	readonly isOutdated?: boolean;
 }
 
 /** The interval between checks of a postcheck doubles from the first value to the second. */
@@ -62,7 +63,13 @@ export async function executeStep(
 	} catch (error) {
 		if (error instanceof ExpectedError) {
 			const outcome = error instanceof Stopped ? 'cancelled' : 'failed';
-			return { outcome, reported: error.message, ...measured, ...(stoppedBeforeAction && { stoppedBeforeAction }) };
+			return {
+				outcome,
+				reported: error.message,
+				...measured,
+				...(stoppedBeforeAction && { stoppedBeforeAction }),
+				...(error instanceof PlanOutdated && { isOutdated: true }),
+			};
 		}
 		throw error;
 	}

@@ -130,7 +130,7 @@ async function runUntilStop(
 		await write({ kind: 'after', at: Date.now(), step: step.id, ...end });
 		host.ended(index + 1, steps.length, step, end.outcome, end.reported);
 		if (end.outcome === 'failed' || end.outcome === 'cancelled') {
-			const isOutdated = 'isOutdated' in reviewed && reviewed.isOutdated;
+			const isOutdated = 'isOutdated' in reviewed ? reviewed.isOutdated : end.isOutdated;
 			return { outcome: end.outcome, stopped: step, reported: end.reported ?? '', ...(isOutdated && { isOutdated }) };
 		}
 		previous = step;

@@ -1,5 +1,5 @@
-import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import type { SnapshotOnNode } from '../../model/snapshot-on-node.ts';
 import { standingOf, type Journal } from '../journal.ts';
 import { removalId } from '../maintenance/download-steps.ts';
@@ -27,7 +27,7 @@ export async function listNodeSnapshots(now: number, onUnreadable: (message: str
 function toRow({ label, savedAt, isComplete, node, hostPath }: Saved, now: number): string {
 	return [
 		label,
-		t('{0} old', formatDuration(now - savedAt)),
+		t('{0} old', formatRoughly(now - savedAt)),
 		isComplete ? t('not a backup yet') : t('saving did not finish'),
 		`${node}:${hostPath}`,
 	].join('  ');

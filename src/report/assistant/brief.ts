@@ -41,7 +41,7 @@ export function toBrief(report: Report, asked?: ExplainedCause): string {
 		...leads.flatMap(lead => section(leadTitle(lead), 6, describeLead(lead))),
 		...section(t('Ruled out'), 2, listRuledOut(report)),
 		...section(t('Not known'), 5, [
-			...(explained.unknown > 0 ? [t('Checks that could not run: {0}', explained.unknown)] : []),
+			...(explained.unknown > 0 ? [t('{0} {0|check|checks} could not run', explained.unknown)] : []),
 			...notes,
 		]),
 	];

@@ -36,8 +36,8 @@ export interface UpgradeReport {
 
 export function describeAnswer({ answer, to, items }: UpgradeReport): string {
 	const count = (wanted: UpgradeItem['severity']): number => items.filter(({ severity }) => severity === wanted).length;
-	const blockers = count('error') === 1 ? t('1 blocker') : t('{0} blockers', count('error'));
-	const warnings = count('warning') === 1 ? t('1 warning') : t('{0} warnings', count('warning'));
+	const blockers = t('{0} {0|blocker|blockers}', count('error'));
+	const warnings = t('{0} {0|warning|warnings}', count('warning'));
 	const hasWarnings = count('warning') > 0;
 	const review = hasWarnings ? ` ${t('Review {0}.', warnings)}` : '';
 	switch (answer) {

@@ -151,7 +151,7 @@ function describe(kind: Incident['kind'], all: readonly Seen[]): string {
 			return most(({ count }) => count) === 1
 				? t('etcd elected a new leader.')
 				: t(
-						'etcd elected a leader {0} times.',
+						'etcd elected a leader {0} {0|time|times}.',
 						most(({ count }) => count),
 					);
 		case 'no-space':

@@ -23,8 +23,13 @@ export default check({
 		for (const each of ranked.filter(({ behind }) => behind >= entries)) {
 			yield {
 				message: best
-					? t('{0} is missing {1} entries. {2} has the most entries.', diskLabel(each), each.behind, diskLabel(best))
-					: t('{0} is missing {1} entries.', diskLabel(each), each.behind),
+					? t(
+							'{0} is missing {1} {1|entry|entries}. {2} has the most entries.',
+							diskLabel(each),
+							each.behind,
+							diskLabel(best),
+						)
+					: t('{0} is missing {1} {1|entry|entries}.', diskLabel(each), each.behind),
 				subject: { kind: 'file', document: each.document },
 			};
 		}

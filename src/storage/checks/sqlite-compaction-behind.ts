@@ -9,7 +9,7 @@ export const judgeCompaction: SqliteJudgment<'revisions'> = ({ revision = 0, com
 	return compactRevision < 0
 		? t('{0} is at revision {1}, and was never compacted.', name, revision)
 		: t(
-				'{0} is at revision {1}, but is compacted only up to {2}: {3} revisions behind.',
+				'{0} is at revision {1}, but is compacted only up to {2}: {3} {3|revision|revisions} behind.',
 				...[name, revision, compactRevision, revision - compactRevision],
 			);
 };

@@ -22,7 +22,7 @@ export default check({
 			if (count > 0) {
 				yield {
 					message: t(
-						'{0}: {1} entries after the commit index may have been acknowledged. A forced new cluster discards them. {2}',
+						'{0}: {1} {1|entry|entries} after the commit index may have been acknowledged. A forced new cluster discards them. {2}',
 						...[diskLabel(disk), count, contentsOf(disk.log)],
 					),
 					subject: diskSubject(disk),
@@ -40,7 +40,7 @@ function contentsOf({ uncommitted: { kept } }: StoredLog): string {
 		return t('None of them changes a key.');
 	}
 	return keys.length > maxNamed
-		? t('They change {0} and {1} more keys.', named, keys.length - maxNamed)
+		? t('They change {0} and {1} more {1|key|keys}.', named, keys.length - maxNamed)
 		: t('They change {0}.', named);
 }
 

@@ -64,8 +64,10 @@ function kubernetesValue(value: Uint8Array, reveal: boolean): DecodedValue | und
 		text: yamlText(shown),
 		notes: [
 			...(isWhole ? [] : [t('Unknown resource type: only the metadata could be decoded.')]),
-			...(unknownFields > 0 ? [t('{0} fields of another Kubernetes version are not shown.', unknownFields)] : []),
-			...(left > 0 ? [t('managedFields is not shown ({0} entries).', left)] : []),
+			...(unknownFields > 0
+				? [t('{0} {0|field|fields} of another Kubernetes version {0|is|are} not shown.', unknownFields)]
+				: []),
+			...(left > 0 ? [t('managedFields is not shown ({0} {0|entry|entries}).', left)] : []),
 		],
 		isHidden: isSecret && !reveal,
 		object,
@@ -95,7 +97,9 @@ function otherValue(value: Uint8Array, reveal: boolean): DecodedValue {
 				format: 'none',
 				what: t('encrypted by the API server ({0})', about.provider),
 				text: '',
-				notes: [t('{0} bytes that can be decrypted only with the key of the encryption provider.', value.length)],
+				notes: [
+					t('{0} {0|byte|bytes} that can be decrypted only with the key of the encryption provider.', value.length),
+				],
 			};
 		case 'json':
 			return jsonValue(text ?? '', reveal);
@@ -148,7 +152,7 @@ function hexValue(value: Uint8Array): DecodedValue {
 		format: 'hex',
 		what: t('binary data'),
 		text: hexDump(shown),
-		notes: rest > 0 ? [t('{0} more bytes are not shown.', rest)] : [],
+		notes: rest > 0 ? [t('{0} more {0|byte|bytes} {0|is|are} not shown.', rest)] : [],
 		isHidden: false,
 	};
 }

@@ -98,7 +98,7 @@ function databaseRow(database: StoredDatabase): Row {
 		),
 		removedMembers: rest.removedMembers,
 		alarms: alarms.map(({ memberId, alarm }) => `${alarm} ${memberId}`),
-		authentication: auth.enabled ? t('on, {0} users, {1} roles', auth.users, auth.roles) : t('off'),
+		authentication: auth.enabled ? t('on, {0} {0|user|users}, {1} {1|role|roles}', auth.users, auth.roles) : t('off'),
 		authRevision: auth.revision,
 		...(rest.tokenHashes && { tokenHashes: rest.tokenHashes }),
 	};

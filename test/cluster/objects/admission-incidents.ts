@@ -5,7 +5,7 @@ import { addOns, caBundleOf, gateService, object, shop, webhook, workload } from
 import { breakImage, type DoStep, type ObjectIncident } from './incident.ts';
 import { serviceNames, type ObjectLab } from './object-lab.ts';
 
-const retry = /Controllers try again/;
+const retry = /Controllers retry/;
 const gateIsDown = `kubectl -n policy wait --for=condition=Available=False deployment/gate --timeout=60s`;
 const admission = 'admissionregistration.k8s.io/v1';
 
@@ -27,7 +27,7 @@ function ofWebhook(
 		name,
 		cause: 'kubernetes/webhook-down',
 		summary: new RegExp(
-			`^3 Deployments in namespace shop cannot create pods because the admission webhook gate.policy.example fails: ${reason}\\. The API server works\\.$`,
+			`^3 Deployments in namespace shop cannot create pods because the admission webhook gate.policy.example fails: ${reason}\\. The API server is up\\.$`,
 		),
 		async make(lab) {
 			await lab.apply(webhook(lab));
@@ -51,7 +51,7 @@ function ofRule(
 		name,
 		cause: 'kubernetes/pods-rejected',
 		summary: new RegExp(
-			`^[23] Deployments in namespace shop cannot create pods because ${because}\\. The API server works\\.$`,
+			`^[23] Deployments in namespace shop cannot create pods because ${because}\\. The API server is up\\.$`,
 		),
 		make,
 		async follow(step, lab) {
@@ -62,7 +62,7 @@ function ofRule(
 }
 
 export async function readLogAndRollBack(step: DoStep): Promise<void> {
-	assert.match(await step(/Read the log/), /unknown flag/);
+	assert.match(await step(/Read the pod's log/), /unknown flag/);
 	await step(/roll back/);
 }
 
@@ -142,7 +142,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 		name: 'webhook-blocks-itself',
 		cause: 'kubernetes/webhook-down',
 		summary:
-			/^4 Deployments in 2 namespaces cannot create pods because .* its Deployment policy\/gate has no pods\. The API server works\.$/,
+			/^4 Deployments in 2 namespaces cannot create pods because .* its Deployment policy\/gate has no pods\. The API server is up\.$/,
 		async make(lab) {
 			lab.gate.mode = 'hangs';
 			await lab.apply(webhook(lab, lab.pki.ca.cert, ['shop', 'policy']));
@@ -232,7 +232,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'webhook-and-two-other-faults',
 		cause: 'kubernetes/webhook-down',
-		summary: /^3 Deployments in namespace shop cannot create pods because .* is scaled to 0\. The API server works\.$/,
+		summary: /^3 Deployments in namespace shop cannot create pods because .* is scaled to 0\. The API server is up\.$/,
 		otherCauses: ['kubernetes/dns-down', 'kubernetes/container-fails'],
 		async make(lab) {
 			await lab.apply(workload('policy/neighbor', {}, { image: 'images.example/app:broken' }), webhook(lab));
@@ -252,7 +252,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 		name: 'conversion-webhook',
 		cause: 'kubernetes/conversion-webhook-down',
 		summary:
-			/^Requests for orders.shop.example in another version fail because .* policy\/gate is scaled to 0\. The API server works\.$/,
+			/^Requests for orders.shop.example in another version fail because .* policy\/gate is scaled to 0\. The API server is up\.$/,
 		async make(lab) {
 			const schema = { openAPIV3Schema: { type: 'object' } };
 			const clientConfig = {
@@ -275,7 +275,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 		name: 'aggregated-api',
 		cause: 'kubernetes/api-service-down',
 		summary:
-			/^3 namespaces cannot be deleted and HorizontalPodAutoscaler shop\/web cannot scale because the API metrics.k8s.io is not available: its pod \S+ keeps crashing with "unknown flag: --strict"\. The API server works\.$/,
+			/^3 namespaces cannot be deleted and HorizontalPodAutoscaler shop\/web cannot scale because the API metrics.k8s.io is not available: its pod \S+ keeps crashing with "unknown flag: --strict"\. The API server is up\.$/,
 		async make(lab) {
 			await lab.apply(...shop());
 			await lab.sh(`${breakImage('metrics', 'deployment/metrics-server')}

@@ -77,7 +77,7 @@ export const storageIncidents: readonly ObjectIncident[] = [
 		name: 'damaged-object',
 		cause,
 		summary:
-			/^The API server cannot list configmaps because a stored object cannot be decoded\.( The cluster still serves requests\.)?$/,
+			/^The API server cannot list configmaps because a stored object cannot be decoded\.( The cluster is still serving requests\.)?$/,
 		async make(lab) {
 			await lab.apply(...shop());
 			await lab.sh('for name in a b c; do kubectl -n shop create configmap $name; done');

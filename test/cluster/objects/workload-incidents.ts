@@ -6,7 +6,7 @@ import type { ObjectLab } from './object-lab.ts';
 import { nodeNames, provisioner, type NodeFault } from './simulated-nodes.ts';
 
 const three = '3 Deployments in namespace shop';
-const line = (text: string): RegExp => new RegExp(`^${text}\\. The API server works\\.$`);
+const line = (text: string): RegExp => new RegExp(`^${text}\\. The API server is up\\.$`);
 const onThird = { nodeSelector: { disk: 'ssd' } };
 
 /** The shop can only run on the third node. Its repair is that of the simulated node: there is no host to read. */
@@ -86,7 +86,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 		name: 'tainted',
 		cause: 'kubernetes/no-node-fits',
 		summary:
-			/because they do not tolerate the taint team=ml:NoSchedule of node-1, node-2 and node-3\. The API server works\.$/,
+			/because they do not tolerate the taint team=ml:NoSchedule of node-1, node-2 and node-3\. The API server is up\.$/,
 		make: lab => lab.sh('kubectl taint nodes --all team=ml:NoSchedule').then(() => lab.apply(...shop())),
 		follow: step => step(/remove the taint/),
 	},
@@ -112,7 +112,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'unknown-scheduler',
 		cause: 'kubernetes/controller-stopped',
-		summary: line(`Pods of ${three} are not scheduled because no scheduler with the name batch handles them`),
+		summary: line(`Pods of ${three} are not scheduled because no scheduler named batch is handling them`),
 		make: lab => lab.apply(...shop({ schedulerName: 'batch' })),
 		follow: (step, lab) => step(/remove schedulerName/).then(() => lab.apply(...shop())),
 	},
@@ -120,7 +120,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 		name: 'network-plugin',
 		cause: 'kubernetes/pod-network-down',
 		summary: line(
-			`${three} cannot start because the network plugin calico-node fails on node-2: its pod \\S+ keeps crashing with "unknown flag: --strict"`,
+			`${three} cannot start because the network plugin calico-node is failing on node-2: its pod \\S+ keeps crashing with "unknown flag: --strict"`,
 		),
 		async make(lab) {
 			await lab.sh(`kubectl -n kube-system patch daemonset/calico-node -p '{"spec":{"updateStrategy":{"type":"OnDelete"}}}'
@@ -156,7 +156,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 		name: 'kube-proxy',
 		cause: 'kubernetes/pod-network-down',
 		summary: line(
-			'Services are not updated on node-\\d because kube-proxy fails: its pod \\S+ keeps crashing with "unknown flag: --strict"',
+			'Services are not updated on node-\\d because kube-proxy is failing: its pod \\S+ keeps crashing with "unknown flag: --strict"',
 		),
 		make: lab => lab.sh(breakImage('kube-system', 'daemonset/kube-proxy')),
 		follow: readLogAndRollBack,
@@ -211,15 +211,15 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'secret-missing',
 		cause: 'kubernetes/object-missing',
-		summary: line(`${three} cannot start because the Secret shop/database does not exist`),
+		summary: line(`${three} cannot start because Secret shop/database is missing`),
 		make: lab => lab.apply(...shop({}, { envFrom: [{ secretRef: { name: 'database' } }] })),
 		follow: (step, lab) => step(/Create it from/).then(() => lab.sh('kubectl -n shop create secret generic database')),
 	},
 	{
 		name: 'account-missing',
 		cause: 'kubernetes/object-missing',
-		summary: line(`${three} cannot start because the ServiceAccount shop/runner does not exist`),
+		summary: line(`${three} cannot start because ServiceAccount shop/runner is missing`),
 		make: lab => lab.apply(...shop({ serviceAccountName: 'runner' })),
-		follow: step => step(/create it/).then(() => step(/Controllers try again/)),
+		follow: step => step(/create it/).then(() => step(/Controllers retry/)),
 	},
 ];

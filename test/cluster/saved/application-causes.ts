@@ -26,10 +26,10 @@ const row = (cause: string, because: RegExp, line?: RegExp, more: Partial<Expect
 const repaired = { isRepaired: true } as const;
 
 export const applicationCauses: Readonly<Record<Exclude<ApplicationName, `well${string}` | 'zero'>, ExpectedCause>> = {
-	account: row('object-missing', /ServiceAccount account\/shop does not exist/, /serviceAccountName: shop/, repaired),
-	secret: row('object-missing', /Secret secret\/db does not exist/, /name: db/),
+	account: row('object-missing', /ServiceAccount account\/shop is missing/, /serviceAccountName: shop/, repaired),
+	secret: row('object-missing', /Secret secret\/db is missing/, /name: db/),
 	quota: row('pods-rejected', /quota\/team is used up \(requests.cpu: 100m\)/, /requests.cpu: 100m/, repaired),
-	'quota-storage': row('object-missing', /PersistentVolumeClaim quota-storage\/data does not exist/, /claimName: data/),
+	'quota-storage': row('object-missing', /PersistentVolumeClaim quota-storage\/data is missing/, /claimName: data/),
 	'limit-range': row('pods-rejected', /LimitRange of namespace limit-range does not allow/, /resources:/),
 	'node-selector': row('no-node-fits', /no available node has the labels disk=ssd/, /nodeSelector/),
 	'node-affinity': row('no-node-fits', /no available node matches their node affinity/, /nodeAffinity/),
@@ -55,7 +55,7 @@ export const applicationCauses: Readonly<Record<Exclude<ApplicationName, `well${
 	'service-port-name': row('service-misses-pods', /targetPort is "web"/, /targetPort: web/, repaired),
 	'service-protocol': row('service-misses-pods', /forwards UDP to port 8080, .* for TCP/, /UDP/, repaired),
 	'liveness-port': row('probe-does-not-pass', /liveness probe .* port 9090, but .* 8080/, /9090/, repaired),
-	'liveness-path': row('probe-does-not-pass', /liveness probe asks for a path that does not exist/, /healthz/),
+	'liveness-path': row('probe-does-not-pass', /liveness probe requests a path that does not exist/, /healthz/),
 	'liveness-timing': row('probe-does-not-pass', /after about 12 s, before it listens on port 8080/, /livenessProbe/),
 	'startup-port': row('probe-does-not-pass', /startup probe .* port 9090, but .* 8080/, /9090/, repaired),
 	'readiness-port': row('probe-does-not-pass', /readiness probe .* port 9090, but .* 8080/, /9090/, repaired),

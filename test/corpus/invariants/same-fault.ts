@@ -22,6 +22,9 @@ export const sameFaultId: Invariant<readonly Judged[]> = {
 
 const ofLogs = ['log/member-exits', 'host/component-fails', 'kubernetes/component-exits'];
 
+/** A saved log does not show its host. */
+const withoutObject = (title: string) => title.replace(/^.*?: /, '');
+
 export const sameTitle: Invariant<readonly Judged[]> = {
 	title: 'One fault has the same title in a saved log, the log of a pod and the log on its host',
 	check(accesses, count) {
@@ -29,7 +32,7 @@ export const sameTitle: Invariant<readonly Judged[]> = {
 		const onHost = causes.get('ssh');
 		if (onHost?.cause !== 'host/component-fails') return;
 		for (const access of ['saved', 'kubeconfig'].filter(each => ofLogs.includes(causes.get(each)?.cause))) {
-			assert.equal(causes.get(access).title, onHost.title, access);
+			assert.equal(withoutObject(causes.get(access).title), withoutObject(onHost.title), access);
 			count('a title from two logs');
 		}
 	},

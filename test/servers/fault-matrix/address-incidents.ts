@@ -71,7 +71,7 @@ export const addressStories: readonly Story[] = [
 				},
 				cause: 'etcd/member-down',
 				causesAfter: ['etcd/peer-address-changed'],
-				says: /one more failure loses quorum because m\d is not running/,
+				says: /^m\d is not running.* one more failure loses quorum/,
 				folds: ['etcd/member-unreachable'],
 			},
 			{
@@ -115,7 +115,7 @@ export const addressStories: readonly Story[] = [
 				incident: 'a member advertises a port on which nothing listens',
 				happens: withFlags(async () => [`--advertise-client-urls=https://127.0.0.1:${await freePort()}`]),
 				cause: 'etcd/advertised-url-wrong',
-				says: /^Clients that use the member list cannot reach (m\d) because \1 advertises \S+, where nothing listens\..* etcd works/,
+				says: /^Clients that use the member list cannot reach (m\d) because \1 advertises \S+, where nothing is listening\..* etcd is up/,
 				folds: ['etcd/advertised-url-unusable', 'etcd/endpoint-not-advertised'],
 			},
 			{
@@ -141,7 +141,7 @@ export const addressStories: readonly Story[] = [
 					async member => assert.notEqual((await member.get('/v3/maintenance/status'))?.status ?? 404, 404),
 				),
 				cause: 'etcd/gateway-closed',
-				says: /^Clients that use HTTP and JSON cannot use m\d because the JSON gateway \(enable-grpc-gateway\) is off.* etcd works/,
+				says: /^Clients that use HTTP and JSON cannot use m\d because the JSON gateway \(enable-grpc-gateway\) is off.* etcd is up/,
 				folds: ['etcd/gateway-unusable'],
 			},
 		],

@@ -94,7 +94,7 @@ const requests: readonly Incident[] = [
 			};
 		}),
 		...rejected,
-		says: /^(\d+) of \1 Put requests to m\d failed with PermissionDenied in 1 s because the user of a client is denied.* etcd works/,
+		says: /^(\d+) of \1 Put requests to m\d failed with PermissionDenied in 1 s because the user of a client is denied.* etcd is up/,
 		advises: [/act now/],
 	},
 	{
@@ -164,7 +164,7 @@ const requests: readonly Incident[] = [
 			return { correct: () => (revision = 0) };
 		}),
 		...overload,
-		says: /^Watches end without events because a client restarts its watch in a loop .* compacted revision.* etcd works/,
+		says: /^Watches end without events because a client restarts its watch in a loop .* compacted revision.* etcd is up/,
 	},
 ];
 
@@ -196,7 +196,7 @@ const loads: readonly Incident[] = [
 			return { correct: close, end: close };
 		}),
 		...overload,
-		says: /^m0 is under heavy load because connections of clients pile up: etcd uses \d+ of its \d+ file descriptors.* etcd works/,
+		says: /^m0 is under heavy load because connections of clients pile up: etcd uses \d+ of its \d+ file descriptors.* etcd is up/,
 	},
 	{
 		incident: 'an application stops reading its watch',
@@ -214,7 +214,7 @@ const loads: readonly Incident[] = [
 		}),
 		cause: 'etcd/watcher-behind',
 		folds: ['etcd/slow-watchers'],
-		says: /^Watchers of m\d get their events late because a client reads them too slowly.* etcd works/,
+		says: /^Watchers of m\d get their events late because a client reads them too slowly.* etcd is up/,
 	},
 ];
 

@@ -23,7 +23,7 @@ describe('a member that does not listen at its client URL @release', function ()
 			};
 			await restart();
 			const { report, stdout } = await diagnose(args);
-			assert.match(report.summary ?? '', /because etcd runs on m0, but/, stdout);
+			assert.match(report.summary ?? '', /(?:^|because )etcd runs on m0, but/, stdout);
 			assert.match(report.causes[0]?.action ?? '', /--listen-client-urls/);
 			assert.doesNotMatch(JSON.stringify(report.causes), /not running|recover/);
 

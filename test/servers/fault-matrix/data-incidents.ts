@@ -131,7 +131,7 @@ const withPlans: readonly Incident[] = [
 		incident: 'a value on the disk of a member has changed',
 		happens: async (cluster, which) => void (await corrupt(cluster, which)),
 		cause: 'etcd/data-corrupt',
-		says: /m\d has other data than the majority/,
+		says: /m\d differs from the majority/,
 		folds: ['etcd/data-differs'],
 	},
 ];
@@ -158,7 +158,7 @@ export const dataStories: readonly Story[] = [
 				incident: 'two members have swapped their data, and one of them leads',
 				happens: cluster => swapData(cluster, 'swapped'),
 				cause: 'etcd/swapped-data',
-				says: /the members on \S+ and \S+ may have swapped their data/,
+				says: /[Tt]he members on \S+ and \S+ may have swapped their data/,
 				advises: [/\(act now\)/, /1\) Continue only if the data at \S+ has the member ID/],
 				folds: ['etcd/member-unreachable', 'etcd/member-name-ambiguous'],
 			},
@@ -166,7 +166,7 @@ export const dataStories: readonly Story[] = [
 				incident: 'two followers have swapped their data',
 				happens: cluster => swapData(cluster, 'untouched'),
 				cause: 'etcd/swapped-data',
-				says: /one more failure loses quorum because the members on \S+ and \S+ have swapped their data/,
+				says: /^The members on \S+ and \S+ have swapped their data.* one more failure loses quorum/,
 				advises: [/\(act now\)/],
 				folds: ['etcd/peer-inactive'],
 			},
@@ -185,7 +185,7 @@ export const dataStories: readonly Story[] = [
 					);
 				},
 				cause: 'etcd/data-corrupt',
-				says: /fail because m\d has other data than the majority/,
+				says: /fail because the data on m\d differs from the majority/,
 				folds: ['etcd/data-differs', 'etcd/alarm-corrupt'],
 			},
 			{
@@ -201,7 +201,7 @@ export const dataStories: readonly Story[] = [
 					});
 				},
 				cause: 'etcd/data-corrupt',
-				says: /fail because m\d has other data than the majority/,
+				says: /fail because the data on m\d differs from the majority/,
 				folds: ['etcd/data-differs', 'etcd/alarm-corrupt'],
 			},
 		],

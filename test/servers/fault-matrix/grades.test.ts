@@ -12,13 +12,13 @@ describe('severe faults @release', function () {
 		const { report, code } = await withHarms({ version: '3.5', size: 1 }, [[slowDisk(2000), 0]], args =>
 			diagnose([...args, '--window', '5s']),
 		);
-		assert.match(report.summary ?? '', /the disk of m0 takes 2(\.\d+)? s for each write/);
+		assert.match(report.summary ?? '', /[Tt]he disk of m0 takes 2(\.\d+)? s per write/);
 		assert.equal(code, 1);
 	});
 
 	it('names a disk of the leader that hangs', async () => {
 		const { report } = await withHarms({}, [[slowDisk(foreverMs), 0]], args => diagnose([...args, '--window', '3s']));
-		assert.match(report.summary ?? '', /the disk of m0 has finished no write in 3 s/);
+		assert.match(report.summary ?? '', /[Tt]he disk of m0 has not completed a write in 3 s/);
 	});
 
 	it('says why a user cannot read without quorum', async () => {

@@ -97,7 +97,7 @@ export function serverCertificate(daysLeft: number): Harm {
 }
 
 export const foreignPeerCertificate: Harm = {
-	name: 'peer certificate of another CA',
+	name: 'peer certificate from another CA',
 	async apply({ dir }, member) {
 		const { peer } = await makePki(join(dir, `other-pki-${member.name}`));
 		await restartWith(member, [`--peer-cert-file=${peer.cert}`, `--peer-key-file=${peer.key}`]);

@@ -51,7 +51,7 @@ const ofOneMember: readonly Incident[] = [
 			await settle(500);
 			return { end: async () => void (await Promise.allSettled(burners)) };
 		},
-		says: /^The cluster works: 3 of 3 members are healthy\. It tolerates 1 failure/,
+		says: /The cluster is up: 3 of 3 members are healthy\. It tolerates 1 failure/,
 		folds: [],
 	},
 	{
@@ -72,14 +72,14 @@ const ofOneMember: readonly Incident[] = [
 			};
 		},
 		cause: 'etcd/peer-address-changed',
-		says: /nothing listens at the peer URL that the member list has for m\d/,
+		says: /[Nn]othing is listening on the peer URL that the member list has for m\d/,
 		folds: ['etcd/peer-inactive', 'etcd/peer-failures'],
 	},
 	{
 		incident: 'the peer port of a member does not use TLS',
 		happens: restartedWith((_, { peerUrl }) => [`--listen-peer-urls=${peerUrl.replace('https', 'http')}`]),
 		cause: 'etcd/peer-address-changed',
-		says: /the peer port of m\d does not match its peer URL https:/,
+		says: /[Tt]he peer port of m\d does not match its peer URL https:/,
 		folds: ['etcd/peer-inactive', 'etcd/peer-failures'],
 	},
 	{
@@ -93,7 +93,7 @@ const ofOneMember: readonly Incident[] = [
 			];
 		}),
 		cause: 'etcd/peer-certificate',
-		says: /one more failure loses quorum because m\d has a peer certificate of another CA/,
+		says: /^m\d has a peer certificate from another CA.* one more failure loses quorum/,
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk', 'etcd/peer-inactive'],
 	},
 	{
@@ -103,7 +103,7 @@ const ofOneMember: readonly Incident[] = [
 			return [`--peer-cert-file=${old.cert}`, `--peer-key-file=${old.key}`];
 		}),
 		cause: 'etcd/peer-certificate',
-		says: /one more failure loses quorum because the peer certificate of m\d expired on 20/,
+		says: /^The peer certificate of m\d expired on 20.* one more failure loses quorum/,
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk', 'etcd/peer-inactive'],
 	},
 	{
@@ -119,21 +119,21 @@ const ofOneMember: readonly Incident[] = [
 		},
 		cause: 'etcd/member-down',
 		causesAfter: ['etcd/certificate-expired'],
-		says: /^The cluster works, but .*m\d is not running/,
+		says: /m\d is not running.* The cluster is up/,
 		folds: [],
 	},
 	{
 		incident: 'a member has started a cluster of its own',
 		happens: wipedWith((_, follower) => [initialOf([follower])]),
 		cause: 'etcd/own-cluster',
-		says: /one more failure loses quorum because m\d (belongs to another|has started a new, empty) cluster/,
+		says: /^m\d (belongs to another|has started a new, empty) cluster.* one more failure loses quorum/,
 		folds: ['etcd/cluster-ids-differ', 'etcd/peer-inactive', 'etcd/peer-failures', 'etcd/quorum-at-risk'],
 	},
 	{
 		incident: 'a member is started with the token of another cluster',
 		happens: wipedWith(({ members }) => [initialOf(members), '--initial-cluster-token=other']),
 		cause: 'etcd/own-cluster',
-		says: /one more failure loses quorum because m\d belongs to another cluster/,
+		says: /^m\d belongs to another cluster.* one more failure loses quorum/,
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
 	},
 	{
@@ -162,7 +162,7 @@ const ofOneMember: readonly Incident[] = [
 			};
 		},
 		cause: 'etcd/api-server-endpoints',
-		says: /API server.* because it uses only m\d, which does not respond/,
+		says: /API server.* because it uses only m\d, which is not responding/,
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
 	},
 	{
@@ -179,7 +179,7 @@ const ofOneMember: readonly Incident[] = [
 			};
 		},
 		cause: 'etcd/client-port-silent',
-		says: /^The cluster works, but the client port of m\d does not respond, although the member runs/,
+		says: /^The client port of m\d is not responding, although the member is running.* The cluster is up/,
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
 	},
 	{
@@ -209,7 +209,7 @@ const ofOneMember: readonly Incident[] = [
 			return { env: { ETCDCTL_CACERT: cluster.tls?.ca } };
 		},
 		cause: 'etcd/not-a-member',
-		says: /one more failure loses quorum because the member list does not contain 127\.0\.0\.1:\d+/,
+		says: /^The member list does not contain 127\.0\.0\.1:\d+.* one more failure loses quorum/,
 		folds: ['etcd/member-unreachable', 'etcd/even-member-count', 'etcd/quorum-at-risk'],
 	},
 ];
@@ -243,7 +243,7 @@ export const memberStories: readonly Story[] = [
 				},
 				cause: 'etcd/defragmentation',
 				// On a fast disk, the defragmentation can finish before the timeout.
-				says: /^(Reads and writes fail|The cluster works).* all members are being defragmented/,
+				says: /^(Reads and writes fail because all|All) members are being defragmented/,
 				folds: ['etcd/member-unreachable', 'etcd/quorum-lost', 'etcd/defragmentation-running'],
 			},
 		],
@@ -256,7 +256,7 @@ export const memberStories: readonly Story[] = [
 				incident: 'members from before a restore are back in the list',
 				happens: async () => undefined,
 				cause: 'etcd/members-left-from-restore',
-				says: /the member list still contains 3 members from before a restore/,
+				says: /[Tt]he member list still contains 3 members from before a restore/,
 				folds: ['etcd/member-name-ambiguous', 'etcd/even-member-count', 'etcd/peer-inactive'],
 			},
 		],
@@ -296,7 +296,7 @@ export const memberStories: readonly Story[] = [
 					return { byHand: removeBlackholes };
 				},
 				cause: 'etcd/peer-link-broken',
-				says: /^The cluster works.* because rack-\d and rack-\d cannot connect to each other/,
+				says: /rack-\d and rack-\d cannot connect to each other.* The cluster is up/,
 				folds: ['etcd/no-leader', 'etcd/read-fails', 'etcd/peer-inactive'],
 			},
 			{
@@ -311,7 +311,7 @@ export const memberStories: readonly Story[] = [
 					return { byHand: removeBlackholes };
 				},
 				cause: 'etcd/peer-link-broken',
-				says: /^The cluster works.* because rack-\d is cut off from all other members/,
+				says: /rack-\d is cut off from all other members.* The cluster is up/,
 				folds: ['etcd/no-leader', 'etcd/read-fails', 'etcd/peer-inactive'],
 			},
 		],
@@ -351,7 +351,7 @@ export const memberStories: readonly Story[] = [
 					await until('it has a cluster ID of its own', async () => member.log().includes('cluster ID mismatch'));
 				},
 				cause: 'etcd/own-cluster',
-				says: /the new member http:\S+ has started a cluster of its own instead of joining/,
+				says: /[Tt]he new member http:\S+ has started a cluster of its own instead of joining/,
 				advises: [/Stop etcd on .* Move the data of .*--initial-cluster-state=existing.*,NAME=.* Replace NAME/],
 				folds: ['etcd/member-not-started', 'etcd/member-unreachable'],
 			},
@@ -400,7 +400,7 @@ export const memberStories: readonly Story[] = [
 					return { args: ['--window', '4s'], byHand: () => slow.end(), end: async () => void (await load.stop()) };
 				},
 				cause: 'etcd/slow-disk',
-				says: /the disk of the leader m\d is much slower than the others/,
+				says: /[Tt]he disk of the leader m\d is much slower than the others/,
 				advises: [/quorum move-leader/],
 				folds: ['etcd/one-slow-disk'],
 			},
@@ -412,7 +412,7 @@ export const memberStories: readonly Story[] = [
 					return { args: ['--timeout', '2s'] };
 				},
 				cause: 'etcd/member-down',
-				says: /^The cluster works, but .*m\d does not respond\./,
+				says: /m\d is not responding.* The cluster is up/,
 				folds: ['etcd/member-unreachable'],
 			},
 			{
@@ -423,7 +423,7 @@ export const memberStories: readonly Story[] = [
 					return { endpoints: cluster.endpoints.slice(0, 3) };
 				},
 				cause: 'etcd/member-down',
-				says: /loses quorum because m1 is not running\./,
+				says: /^m1 is not running.* one more failure loses quorum/,
 				folds: ['etcd/member-unreachable'],
 			},
 		],

@@ -22,7 +22,7 @@ const link = 'etcd/peer-link-broken';
 const waiting = 'etcd/members-not-ready';
 const snapshot = 'etcd/snapshot-transfer';
 const all = 'rack-0, rack-1 and rack-2';
-const because = (reason: string) => new RegExp(`because ${reason.replace(/[().]/g, '\\$&')}\\.`);
+const because = (reason: string) => new RegExp(`(?:^|because )${RegExp.escape(reason)}\\.`, 'i');
 
 const split221 = {
 	fault: 'split-2-2-1',
@@ -33,15 +33,15 @@ const split221 = {
 } as const;
 
 export const linkIncidents: readonly LinkIncident[] = [
-	{ fault: 'sound', says: /^The cluster works: 5 of 5 members are healthy\. It tolerates 2 failures\./ },
-	{ fault: 'sound', version: '3.7', says: /^The cluster works: 5 of 5 members are healthy\./ },
+	{ fault: 'sound', says: /The cluster is up: 5 of 5 members are healthy\. It tolerates 2 failures\./ },
+	{ fault: 'sound', version: '3.7', says: /The cluster is up: 5 of 5 members are healthy\./ },
 	split221,
 	{ ...split221, version: '3.4' },
 	{ fault: 'split-2-2', cause: link, says: /fail because .* 2 groups: \(rack-0, rack-1\) and \(rack-2, rack-3\)/ },
 	{
 		fault: 'split-3-2',
 		cause: link,
-		says: /^The cluster works.* 2 groups: \(rack-2, rack-3, rack-4\) and \(rack-0, rack-1\)/,
+		says: /2 groups: \(rack-2, rack-3, rack-4\) and \(rack-0, rack-1\).* The cluster is up/,
 		advises: [/The group of rack-2, rack-3 and rack-4 has quorum\. Requests to rack-0 and rack-1 fail/],
 	},
 	{ fault: 'three-alone', cause: link, says: because(`${all} cannot connect to each other`), testsPass: [false] },
@@ -49,7 +49,7 @@ export const linkIncidents: readonly LinkIncident[] = [
 		fault: 'followers-cut',
 		version: '3.5',
 		cause: link,
-		says: /one more failure loses quorum because rack-1 and rack-2 cannot connect to each other/,
+		says: /^rack-1 and rack-2 cannot connect to each other.* one more failure loses quorum/,
 	},
 	{ fault: 'bridge', cause: link, says: /rack-0 and rack-1 cannot connect to rack-3 and rack-4/ },
 	{ fault: 'chain', cause: link, says: /6 pairs of members cannot connect to each other/ },
@@ -65,9 +65,9 @@ export const linkIncidents: readonly LinkIncident[] = [
 		says: /rack-0 and rack-1 cannot connect to the peer port of rack-2/,
 		testsPass: [false],
 	},
-	{ fault: 'port-closed-outbound', cause: link, says: /the messages of rack-0 do not reach rack-2/ },
+	{ fault: 'port-closed-outbound', cause: link, says: /[Tt]he messages of rack-0 do not reach rack-2/ },
 	{ fault: 'restart-of-one-behind-firewall', cause: link, says: /rack-2 is cut off from all other members/ },
-	{ fault: 'deaf-leader', cause: link, says: /the messages of rack-1 and rack-2 do not reach rack-0/ },
+	{ fault: 'deaf-leader', cause: link, says: /[Tt]he messages of rack-1 and rack-2 do not reach rack-0/ },
 	{
 		fault: 'proxy-buffers',
 		cause: link,
@@ -75,7 +75,7 @@ export const linkIncidents: readonly LinkIncident[] = [
 		advises: [/look for a proxy/],
 		testsPass: [true, true],
 	},
-	{ fault: 'proxy-cuts', cause: link, says: /connections between .* break repeatedly/, advises: [/look for a proxy/] },
+	{ fault: 'proxy-cuts', cause: link, says: /connections between .* keep breaking/, advises: [/look for a proxy/] },
 	{
 		fault: 'mtu-follower',
 		cause: link,
@@ -83,8 +83,13 @@ export const linkIncidents: readonly LinkIncident[] = [
 		says: /rack-2(.*, although small messages pass| carries too little data)/,
 		advises: [/lower the MTU/],
 	},
-	{ fault: 'mtu-of-host', cause: link, says: /the network of rack-2 loses large packets/, testsPass: [false] },
-	{ fault: 'narrow', cause: link, says: /rack-0 (to|and) rack-2 (carries too little|break)/, advises: [/bandwidth/] },
+	{ fault: 'mtu-of-host', cause: link, says: /[Tt]he network of rack-2 is losing large packets/, testsPass: [false] },
+	{
+		fault: 'narrow',
+		cause: link,
+		says: /rack-0 (to|and) rack-2 (carries too little|keep breaking)/,
+		advises: [/bandwidth/],
+	},
 	{
 		fault: 'snapshot',
 		cause: snapshot,
@@ -96,8 +101,8 @@ export const linkIncidents: readonly LinkIncident[] = [
 	{
 		fault: 'peers-absent',
 		cause: waiting,
-		says: because('rack-1 and rack-2 are not running, and rack-0 waits for quorum'),
-		advises: [/etcd behaves so from its start until it has quorum/, /etcd 3\.6\.\d+ responds, with cluster ID/],
+		says: because('rack-1 and rack-2 are not running, and rack-0 is waiting for quorum'),
+		advises: [/etcd does this after a start, until it has quorum/, /etcd 3\.6\.\d+ responds, with cluster ID/],
 		hasFailedMembers: true,
 	},
 	{
@@ -111,14 +116,14 @@ export const linkIncidents: readonly LinkIncident[] = [
 		cause: waiting,
 		says: /rack-2 begins with https:\/\/, but the peer port does not use TLS/,
 	},
-	{ fault: 'peer-ports-on-localhost', cause: waiting, says: /the peer port of .* refuses connections/ },
+	{ fault: 'peer-ports-on-localhost', cause: waiting, says: /[Tt]he peer port of .* refuses connections/ },
 	{
 		fault: 'restart-behind-firewall',
 		cause: waiting,
-		says: because(`${all} have started, but serve no client, as if they waited for quorum`),
+		says: because(`${all} have started, but are not serving clients, and seem to be waiting for quorum`),
 		testsPass: [false, false],
 	},
-	{ fault: 'authorities-differ', cause: 'etcd/peer-certificate', says: /have peer certificates of different CAs/ },
+	{ fault: 'authorities-differ', cause: 'etcd/peer-certificate', says: /have peer certificates from different CAs/ },
 	{
 		fault: 'server-only-certificates',
 		cause: 'etcd/peer-certificate',

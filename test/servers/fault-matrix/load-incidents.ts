@@ -52,7 +52,7 @@ const proxies: readonly Incident[] = [
 		incident: 'a gateway has the old address of a member',
 		happens: withoutBackend('gateway'),
 		cause: 'etcd/proxy-broken',
-		says: /^Clients that use \S+ cannot reach etcd because it does not forward them to the members, which work\. etcd works[^.]*\.$/,
+		says: /^Clients that use \S+ cannot reach etcd because it does not forward requests to the members, although they are up\. etcd is up[^.]*\.$/,
 		folds: ['etcd/not-etcd'],
 		advises: [/act now/],
 	},
@@ -60,7 +60,7 @@ const proxies: readonly Incident[] = [
 		incident: 'a gRPC proxy has the old address of a member',
 		happens: withoutBackend('grpc-proxy'),
 		cause: 'etcd/proxy-broken',
-		says: /^Clients that use \S+ cannot reach etcd because this gRPC proxy does not get through to the members.* etcd works/,
+		says: /^Clients that use \S+ cannot reach etcd because this gRPC proxy cannot reach the members.* etcd is up/,
 		folds: ['etcd/read-fails'],
 	},
 ];
@@ -132,7 +132,7 @@ const loads: readonly Incident[] = [
 			return { args: ['--window', '3s'], correct: () => (value = 'small') };
 		}),
 		cause: 'etcd/client-overload',
-		says: /^At this rate, the space quota is reached in .* because clients write [\d.]+ MiB per second.* etcd works/,
+		says: /^At this rate, the space quota is reached in .* because clients write [\d.]+ MiB per second.* etcd is up/,
 		folds: ['etcd/client-load'],
 		advises: [/act now/],
 	},

@@ -16,7 +16,7 @@ async function look(args: readonly string[], { dir }: Cluster) {
 	const recording = join(dir, 'recording.json');
 	const ran = await quorum(['diagnose', ...args, '--record', recording], { XDG_STATE_HOME: join(dir, 'state') });
 	const { report } = await diagnose(['--replay', recording]);
-	assert.equal(ran.stdout.split('\n')[0], report.summary);
+	assert.equal(ran.stdout.split('\n\n')[0]?.replace('\n', ' '), report.summary);
 	// The rest is for the start of Node.js on a busy machine.
 	assert.ok(ran.ms < windowMs + timeoutMs + 3000, `${ran.ms} ms`);
 	return { ...ran, report, causes: report.causes.map(({ cause }) => cause) };
@@ -40,13 +40,13 @@ const on = (harm: Harm, ...members: number[]): Placed[] => members.map(index => 
 
 /** m0 is the leader when the fault begins. */
 const faults: readonly (readonly [string, Setup, Placed[], string, RegExp])[] = [
-	['a follower crashes', { isPlain: true }, on(crashing, 2), 'etcd/crash-loop', /m2 crashes repeatedly/],
-	['the leader crashes', {}, on(crashing, 0), 'etcd/crash-loop', /m0 crashes repeatedly/],
+	['a follower crashes', { isPlain: true }, on(crashing, 2), 'etcd/crash-loop', /m2 keeps crashing/],
+	['the leader crashes', {}, on(crashing, 0), 'etcd/crash-loop', /m0 keeps crashing/],
 	['the only member crashes', { size: 1 }, on(crashing, 0), 'etcd/crash-loop', /m0|127\.0\.0\.1/],
-	['a follower is never ready', { isPlain: true }, on(endsAtStart, 2), 'etcd/crash-loop', /m2 crashes repeatedly/],
+	['a follower is never ready', { isPlain: true }, on(endsAtStart, 2), 'etcd/crash-loop', /m2 keeps crashing/],
 	['a follower freezes', {}, on(intermittent(frozen, 3000, 2000), 2), 'etcd/member-pauses', /process on m2/],
-	['all disks stall', {}, on(stalling, 0, 1, 2), 'etcd/slow-disk', /the disks of .* stall for more than/],
-	['the disk of the leader stalls', {}, on(stalling, 0), 'etcd/slow-disk', /the disk of m0 stalls/],
+	['all disks stall', {}, on(stalling, 0, 1, 2), 'etcd/slow-disk', /[Tt]he disks of .* stall for more than/],
+	['the disk of the leader stalls', {}, on(stalling, 0), 'etcd/slow-disk', /[Tt]he disk of m0 stalls/],
 ];
 
 describe('intermittent faults @release', function () {
@@ -59,7 +59,7 @@ describe('intermittent faults @release', function () {
 				return look(args, cluster);
 			});
 			assert.deepEqual(causes, [cause], stdout);
-			assert.match(report.summary ?? '', says, stdout);
+			assert.match(report.summary ?? '', new RegExp(says, 'i'), stdout);
 			assert.match(stdout, /\(act now\)/);
 			assert.notEqual(code, 0);
 			assert.equal(/share their storage/.test(stdout.replace(/\s+/g, ' ')), harms.length === 3, stdout);
@@ -88,7 +88,7 @@ describe('history of members @release', function () {
 			}
 			const { causes, code, stdout } = await look(args, cluster);
 			assert.ok(!causes.includes('etcd/crash-loop') && code === 0, stdout);
-			assert.match(stdout.replace(/\s+/g, ' '), /m2 \S+ has restarted 6 times; it last started [\d.]+ s ago/);
+			assert.match(stdout.replace(/\s+/g, ' '), /m2 \S+ has restarted 6 times; it last started [\d.]+ sec ago/);
 			await settle(21_000);
 			const later = await diagnose([...args, '--window', '0']);
 			assert.deepEqual([later.report.causes, later.code], [[], 0], later.stdout);
@@ -109,7 +109,7 @@ describe('history of members @release', function () {
 				members.forEach(member => member.launch());
 				const { report, causes, code, stdout, stderr } = await looking;
 				assert.deepEqual([causes, code], [['etcd/member-restarted'], 0], stdout);
-				assert.match(report.summary ?? '', /^The cluster works, but .* down and (is|are) back\.$/);
+				assert.match(report.summary ?? '', /down and (is|are) back.* The cluster is up/);
 				assert.match(stdout, /nothing to do/);
 				assert.doesNotMatch(stdout + stderr, /member replace/);
 				assert.equal(/The early report said/.test(stdout), /not running/.test(stderr), stdout);
@@ -123,7 +123,7 @@ describe('history of members @release', function () {
 			await cluster.member(2).kill();
 			const { report, causes, stdout } = await looking;
 			assert.deepEqual(causes, ['etcd/member-down'], stdout);
-			assert.match(report.summary ?? '', /one more failure loses quorum because m2 is not running/);
+			assert.match(report.summary ?? '', /^m2 is not running.* one more failure loses quorum/);
 		}));
 });
 
@@ -138,7 +138,7 @@ describe('sound work @release', function () {
 					look(args, cluster),
 					settle(1000).then(() => work(cluster)),
 				]);
-				assert.match(report.summary ?? '', /^The cluster works/, stdout);
+				assert.match(report.summary ?? '', /The cluster is up/, stdout);
 				assert.doesNotMatch(stdout, /act now/);
 				assert.ok(cause === undefined || causes[0] === cause, stdout);
 				assert.ok(!idsOf(report).includes('etcd/member-crash-loop'), stdout);

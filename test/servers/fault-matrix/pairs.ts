@@ -8,11 +8,11 @@ type Named = readonly [harm: harms.Harm, says: string];
 
 const named: readonly Named[] = [
 	[harms.killed, 'NAME( and m\\d)? (is|are) not running'],
-	[harms.frozen, 'NAME( and m\\d)? (does|do) not respond'],
+	[harms.frozen, 'NAME( and m\\d)? (is|are) not responding'],
 	[harms.starved(1500, 300), 'the etcd process on NAME is short of CPU or is paused'],
 	[harms.slowDisk(2000), 'the disk of NAME takes 2'],
 	[harms.serverCertificate(-1), 'the server certificate of NAME expired'],
-	[harms.foreignPeerCertificate, 'NAME has a peer certificate of another CA'],
+	[harms.foreignPeerCertificate, 'NAME has a peer certificate from another CA'],
 	[harms.filled(0.8), 'space quota of 16 MiB'],
 ];
 

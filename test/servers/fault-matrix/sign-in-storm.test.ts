@@ -34,6 +34,6 @@ describe('A storm of logins @alone @release', function () {
 				({ check, severity }) => severity === 'error' && !explained?.includes(check),
 			);
 			assert.deepEqual(open, [], shown);
-			assert.match(report.summary ?? '', /clients sign in/);
+			assert.match(report.summary ?? '', /[Cc]lients sign in/);
 		}));
 });

@@ -33,7 +33,7 @@ export const spaceStories: readonly Story[] = [
 					return { args: ['--check', 'etcd/alarm-nospace'] };
 				},
 				cause: 'etcd/alarm-active',
-				says: /the NOSPACE alarm is active/,
+				says: /[Tt]he NOSPACE alarm is active/,
 				folds: ['etcd/alarm-nospace'],
 			},
 			{
@@ -48,7 +48,7 @@ export const spaceStories: readonly Story[] = [
 					});
 				},
 				cause: 'etcd/space-used-up',
-				says: /writes will fail when the database reaches its space quota of 16 MiB/,
+				says: /[Ww]rites will fail when the database reaches its space quota of 16 MiB/,
 				advises: [/quorum compact/],
 				folds: ['etcd/quota-near-limit'],
 			},

@@ -64,7 +64,7 @@ async function assertReport(incident: Incident, cluster: Cluster, happened: Happ
 	if (happened.rootFlags) await asJson;
 	const [{ report, code }, { stdout }] = await Promise.all([asJson, quorum(['diagnose', ...args], happened.env)]);
 	const shown = `${stdout}\n${JSON.stringify(report.causes)}`;
-	assert.match(report.summary ?? '', says, shown);
+	assert.match(report.summary ?? '', new RegExp(says, 'i'), shown);
 	assert.deepEqual(
 		report.causes.slice(0, 1 + causesAfter.length).map(each => each.cause),
 		cause === undefined ? [] : [cause, ...causesAfter],

@@ -37,7 +37,7 @@ const unreachableIn = ({ findings }) =>
 describe('Manifests in a diagnosis', () => {
 	it('explain a member that is down by an error in its file', () => {
 		const { causes } = explainWith(files, { facts: identify(factsOf({ statuses: except(healthy, 2, silent(2)) })) });
-		assert.equal(causes[0].because, 'etcd on m2 does not start: etcd has no flag "quota-backend-byte"');
+		assert.equal(causes[0].because, 'etcd on m2 cannot start: etcd has no flag "quota-backend-byte"');
 		assert.deepEqual(unreachableIn(causes[0]), ['m2']);
 	});
 
@@ -45,7 +45,7 @@ describe('Manifests in a diagnosis', () => {
 		const broken = manifestsOf('kubelet-stopped', 'cp2/.*etcd', /^ +(?=image:)/m, '\t');
 		const { causes } = explainWith(broken, recordingOf('majority-stopped'));
 		const refused = causes.find(({ cause }) => cause === 'config/manifest-refused');
-		assert.match(refused.because, /^etcd on cp2 does not start: Invalid YAML/);
+		assert.match(refused.because, /^etcd on cp2 cannot start: Invalid YAML/);
 		assert.deepEqual(unreachableIn(refused), ['cp2']);
 	});
 
@@ -54,7 +54,7 @@ describe('Manifests in a diagnosis', () => {
 			const broken = manifestsOf('etcd-flag', `cp1/.*${name}`, /^ +(?=image:)/m, '\t');
 			const { causes, risks } = explainWith(broken, recordingOf('etcd-flag'));
 			assert.equal(causes.length, 1);
-			assert.match(causes[0].because, /^etcd on cp2 does not start: etcd has no flag/);
+			assert.match(causes[0].because, /^etcd on cp2 cannot start: etcd has no flag/);
 			assert.ok(risks.some(({ check }) => check === 'config/yaml-invalid'));
 		}
 	});
@@ -73,7 +73,7 @@ describe('Manifests in a diagnosis', () => {
 			['config/manifest-refused', ['cp2']],
 			['etcd/member-down', ['cp3']],
 		]);
-		causes.forEach(({ action }) => assert.match(action, /start no member with an empty data directory/));
+		causes.forEach(({ action }) => assert.match(action, /Do not start any member with an empty data directory/));
 	});
 
 	it('are no cause if their error does not stop the program', () => {

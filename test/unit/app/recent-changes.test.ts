@@ -48,23 +48,23 @@ describe('recent changes', () => {
 	});
 
 	it('are those before the trouble began, not those before the run', () => {
-		assert.deepEqual(before(file('/a', 60), file('/b', 7230), file('/c', 9000)), ['/b on cp3 changed 2 h ago']);
+		assert.deepEqual(before(file('/a', 60), file('/b', 7230), file('/c', 9000)), ['/b on cp3 changed 2 hr ago']);
 	});
 
 	it('have files first, and join what was changed together', () => {
 		const webhook: Change = { kind: 'object', name: 'Webhook/w', at: ago(7201), by: 'helm' };
 		const files = ['cp2', 'cp3'].flatMap(node => [file('/a', 7260, { node }), file('/b', 7262, { node })]);
 		assert.deepEqual(before(webhook, ...files), [
-			'/a and /b on cp2 and cp3 changed 2 h ago',
-			'helm changed Webhook/w 2 h ago',
+			'/a and /b on cp2 and cp3 changed 2 hr ago',
+			'helm changed Webhook/w 2 hr ago',
 		]);
 	});
 
 	it('leave out starts that are effects', () => {
 		const starts = [start('kube-apiserver', 'cp3', 7205), start('kubelet', 'cp3', 7205), start('etcd', 'cp1', 30)];
 		assert.deepEqual(before(file('/a', 7210), ...starts, start('etcd', 'cp2', 7203)), [
-			'/a on cp3 changed 2 h ago',
-			'etcd on cp2 started 2 h ago',
+			'/a on cp3 changed 2 hr ago',
+			'etcd on cp2 started 2 hr ago',
 		]);
 	});
 
@@ -72,8 +72,8 @@ describe('recent changes', () => {
 		const own = file('/manifest', 36_000, { components: ['kube-apiserver'] });
 		const boot: Change = { kind: 'boot', name: '', node: 'cp3', at: ago(7230) };
 		assert.deepEqual(before(own, file('/other', 36_000), boot), [
-			'/manifest on cp3 changed 10 h ago',
-			'cp3 booted 2 h ago',
+			'/manifest on cp3 changed 10 hr ago',
+			'cp3 booted 2 hr ago',
 		]);
 	});
 });

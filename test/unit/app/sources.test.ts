@@ -40,7 +40,7 @@ describe('The diagnosis of a source', () => {
 		const down = report.members.find(({ reachable }) => !reachable)?.name;
 		assert.deepEqual(
 			explain(report).causes.map(({ because }) => because),
-			[`etcd on ${down} does not start: etcd has no flag "only-${down}"`],
+			[`etcd on ${down} cannot start: etcd has no flag "only-${down}"`],
 		);
 	});
 

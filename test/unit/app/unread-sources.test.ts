@@ -36,9 +36,9 @@ describe('A source that could not be read', () => {
 
 	it('is not claimed for one small list, or for lists that are still on their way', async () => {
 		const [code, summary] = await replay(lose(['jobs']));
-		assert.match(summary, /^The cluster works/);
+		assert.match(summary, /The cluster is up/);
 		assert.equal(code, 0);
-		assert.match((await replay(lose(resourceNames, explainLoading())))[1], /^The cluster works/);
+		assert.match((await replay(lose(resourceNames, explainLoading())))[1], /The cluster is up/);
 	});
 
 	for (const [what, names] of [
@@ -47,7 +47,10 @@ describe('A source that could not be read', () => {
 	] as const) {
 		it(`is Kubernetes if ${what} time out`, async () => {
 			const [code, summary] = await replay(lose(names));
-			assert.match(summary, /^Kubernetes could not be read: No response within 5 s\. .*raise --timeout\. etcd serves/);
+			assert.match(
+				summary,
+				/^Kubernetes could not be read: No response within 5 s\. .*raise --timeout\. etcd is serving/,
+			);
 			assert.doesNotMatch(summary, /works/);
 			assert.equal(code, 2);
 		});
@@ -65,13 +68,13 @@ describe('A source that could not be read', () => {
 
 	it('is a host that the cluster does not miss', async () => {
 		const [code, summary] = await replay(addUnreadHost);
-		assert.match(summary, /^Hosts that could not be read: cp9\. etcd serves reads/);
+		assert.match(summary, /^Hosts that could not be read: cp9\. .*etcd is serving reads/);
 		assert.equal(code, 2);
 	});
 
 	it('stands beside a cause, which keeps its exit code', async () => {
 		const [code, summary] = await replay(addUnreadHost, 'unknown-flag');
-		assert.match(summary, /^The API server on cp3 is down because .* etcd serves reads\. Could not read cp9\./);
+		assert.match(summary, /^The API server on cp3 is down because .* etcd is serving reads\. Could not read cp9\./);
 		assert.doesNotMatch(summary, /works/);
 		assert.equal(code, 1);
 	});

@@ -25,7 +25,7 @@ describe('What a diagnosis has not seen', () => {
 			failure: { message: 'No route.', isUnreachable: true },
 		};
 		const { text, report } = judgeRecorded('nodes/healthy', facts => facts.hosts.push(unread));
-		assert.match(text, /^Hosts that could not be read: worker-9\. etcd serves reads/);
+		assert.match(text, /^Hosts that could not be read: worker-9\..*\netcd is serving reads/);
 		const state = { ...report.state, healthy: 2, tolerates: 0 };
 		const weakened = toText({ ...report, state, kubernetes: { ...report.kubernetes, unreadyWorkloads: 2 } });
 		assert.match(weakened, /^.*worker-9.*One more failure.* 2 workloads /);

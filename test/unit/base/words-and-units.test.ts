@@ -76,3 +76,21 @@ describe('connections', () => {
 		]);
 	});
 });
+
+describe('Plurals', () => {
+	const ready = '{0} of {1} {1|pod|pods} {0|is|are} ready';
+	afterEach(() => setTranslations({}));
+
+	it('follow the number that each form names', () => {
+		assert.deepEqual(
+			[t(ready, 0, 1), t(ready, 1, 3), t(ready, '1,001', '1,001')],
+			['0 of 1 pod are ready', '1 of 3 pods is ready', '1,001 of 1,001 pods are ready'],
+		);
+	});
+
+	it('are left out by a translation, and never read from a value', () => {
+		assert.equal(t('{0} {1}', '{1|a|b}', 1), '{1|a|b} 1');
+		setTranslations({ [ready]: '{1} 个 Pod 中有 {0} 个就绪' });
+		assert.equal(t(ready, 1, 3), '3 个 Pod 中有 1 个就绪');
+	});
+});

@@ -45,7 +45,7 @@ describe('quorum diagnose without a working API server', () => {
 	it('reports the stage that failed and the next command', async () => {
 		const { code, stdout } = await diagnose('https://127.0.0.1:1', pki.client);
 		assert.equal(code, 2);
-		assert.match(stdout, /^The API server does not respond\.\n.*ECONNREFUSED.*quorum diagnose --ssh/s);
+		assert.match(stdout, /^The API server is not responding\.\n.*ECONNREFUSED.*quorum diagnose --ssh/s);
 	});
 
 	it('names an expired client certificate, whether or not the server responds', async () => {
@@ -76,7 +76,7 @@ describe('quorum diagnose without a working API server', () => {
 			// With a route, this machine is not read even if it is a node.
 			const { stdout, stderr } = await runInProcess(['diagnose', '--route', 'api'], dir);
 			assert.match(stderr, /^Diagnosing kubectl's current context, admin\./);
-			assert.match(stdout, /^The API server does not respond/);
+			assert.match(stdout, /^The API server is not responding/);
 		} finally {
 			delete process.env['KUBECONFIG'];
 			Object.assign(process.env, own);

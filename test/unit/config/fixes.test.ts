@@ -10,6 +10,19 @@ const cluster = (...lines: readonly string[]) =>
 const apiServer = (...words: readonly string[]) =>
 	`apiVersion: v1\nkind: Pod\nmetadata:\n  name: kube-apiserver\nspec:\n  hostNetwork: true\n  containers:\n    - name: kube-apiserver\n      image: registry.k8s.io/kube-apiserver:v1.36.0\n      command:\n        - kube-apiserver\n${words.map(word => `        - ${word}\n`).join('')}`;
 
+describe('fixes of values', () => {
+	it('write days as hours in a flag of a Kubernetes component', () => {
+		assert.equal(afterFix(apiServer('--event-ttl=1d'), 'flag-value-invalid'), apiServer('--event-ttl=24h'));
+	});
+
+	it('drop the port of advertiseAddress only if it is the one of bindPort', () => {
+		const init = (address: string) =>
+			`apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nlocalAPIEndpoint:\n  advertiseAddress: ${address}\n`;
+		assert.equal(afterFix(init('10.0.0.1:6443'), 'advertise-address-invalid'), init('10.0.0.1'));
+		assert.equal(afterFix(init('10.0.0.1:8443'), 'advertise-address-invalid'), undefined);
+	});
+});
+
 describe('fixes of experimental flags', () => {
 	it('replace a flag in a static pod by a feature gate', () => {
 		assert.equal(

@@ -64,7 +64,7 @@ const rules: readonly { name: string; find: Rule; wrong: readonly string[] }[] =
 	},
 	{
 		name: 'says where the old data goes if it asks for an empty data directory',
-		find: sentences(/\bempt(?:y data director|ied)|directory is empty/, /aside|start no member/, remedies),
+		find: sentences(/\bempt(?:y data director|ied)|directory is empty/, /aside|start (?:no|any) member/, remedies),
 		wrong: ['Add the node with an empty data directory.'],
 	},
 	{

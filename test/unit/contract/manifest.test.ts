@@ -8,7 +8,9 @@ interface Manifest {
 	readonly contributes: {
 		readonly commands: readonly { readonly command: string; readonly category: string }[];
 		readonly configuration: readonly { readonly properties: Readonly<Record<string, { readonly scope: string }>> }[];
-		readonly menus: Readonly<Record<string, readonly { readonly command?: string; readonly when?: string }[]>>;
+		readonly menus: Readonly<
+			Record<string, readonly { readonly command?: string; readonly when?: string; readonly group?: string }[]>
+		>;
 		readonly views: Readonly<Record<string, readonly { readonly id: string; readonly icon: string }[]>>;
 		readonly viewsWelcome: readonly { readonly view: string; readonly when: string; readonly contents: string }[];
 		readonly walkthroughs: readonly { readonly steps: readonly WalkthroughStep[] }[];
@@ -121,6 +123,21 @@ describe('The manifest', () => {
 			ofItems.filter(when => !fits(when)),
 			[],
 		);
+	});
+
+	it('offers on the row of a context only what applies to it, and each command once', () => {
+		const menuOf = (value: string): string[] =>
+			[...(contributes.menus['view/item/context'] ?? []), ...(contributes.menus['quorum.report'] ?? [])]
+				.filter(({ when, group }) => {
+					const [, pattern] = /viewItem =~ \/((?:\\.|[^/])+)\//.exec(when ?? '') ?? [];
+					return !group?.startsWith('inline') && (when === undefined || (pattern && new RegExp(pattern).test(value)));
+				})
+				.flatMap(({ command }) => command?.replace('quorum.', '') ?? []);
+		const asked = ['connectCluster', 'disconnectCluster', 'allowEtcdAccess', 'operateCluster', 'showReport'];
+		const offered = (value: string) => asked.flatMap(name => menuOf(value).filter(each => each === name));
+		assert.deepEqual(offered('kubeContext.closed'), asked.toSpliced(1, 1));
+		assert.deepEqual(offered('kubeContext.connected.allowed.diagnosed'), ['disconnectCluster', ...asked.slice(3)]);
+		assert.deepEqual(offered('kubeContext.connected.noSsh.managed'), ['disconnectCluster', 'showReport']);
 	});
 
 	it('has all its texts and no unused ones', () => {

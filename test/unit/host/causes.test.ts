@@ -167,7 +167,7 @@ describe('A model of a node', () => {
 
 		it('names it if the kubelet does not start', async () => {
 			const { summary, action } = await withSwap(state => crashLoop(state, 'kubelet'));
-			assert.match(summary, /^The kubelet on cp3 is down because swap is on.* The cluster still serves requests\./);
+			assert.match(summary, /^The kubelet on cp3 is down because swap is on.* The cluster is still serving requests\./);
 			assert.match(action, /swapoff -a.*fstab.*systemctl restart kubelet/s);
 		});
 
@@ -180,7 +180,7 @@ describe('A model of a node', () => {
 
 		it('does not blame it for a kubelet that has run for a day', async () => {
 			const { summary } = await withSwap(state => (found(part(state, 'kubelet').health).outcome = 'timeout'));
-			assert.match(summary, /because it fails for a reason that Quorum did not find/);
+			assert.match(summary, /because something failed that Quorum could not identify/);
 		});
 
 		it('accepts it if the configuration or a flag allows it', async () => {
@@ -261,7 +261,7 @@ describe('A model of a node', () => {
 			const [host, limit] = [await killed(false, minute), await killed(true, minute)];
 			assert.match(
 				host.summary,
-				/^The API server on cp3 is down because the host is out of memory.* The cluster still serves requests\./,
+				/^The API server on cp3 is down because the host is out of memory.* The cluster is still serving requests\./,
 			);
 			assert.match(host.action, /Add memory/);
 			assert.match(limit.summary, /because kube-apiserver exceeds its memory limit/);
@@ -270,7 +270,7 @@ describe('A model of a node', () => {
 
 		it('blames no limit that the manifest does not have', async () => {
 			const { summary, findings } = await killed(true, minute, false);
-			assert.match(summary, /because it fails for a reason that Quorum did not find/);
+			assert.match(summary, /because something failed that Quorum could not identify/);
 			assert.deepEqual(findings, ['error host/component-down']);
 		});
 
@@ -283,7 +283,7 @@ describe('A model of a node', () => {
 		it('does not blame an old kill', async () => {
 			assert.match(
 				(await killed(false, 30 * minute)).summary,
-				/because it fails for a reason that Quorum did not find/,
+				/because something failed that Quorum could not identify/,
 			);
 		});
 
@@ -295,7 +295,7 @@ describe('A model of a node', () => {
 			});
 			assert.match(
 				summary,
-				/^k3s on cp3 is down because the host is out of memory.* The cluster still serves requests\./,
+				/^k3s on cp3 is down because the host is out of memory.* The cluster is still serving requests\./,
 			);
 		});
 
@@ -318,7 +318,7 @@ describe('A model of a node', () => {
 				});
 				assert.equal(
 					summary,
-					'The API server on cp3 is down because kubelet is not running. The cluster still serves requests.',
+					'The API server on cp3 is down because kubelet is not running. The cluster is still serving requests.',
 				);
 				assert.match(action, commands);
 				assert.equal(causes.length, 1);
@@ -342,7 +342,7 @@ describe('A model of a node', () => {
 				});
 				assert.match(
 					summary,
-					/^The kubelet on cp3 is down because .*the moon is full.* The cluster still serves requests\./,
+					/^The kubelet on cp3 is down because .*the moon is full.* The cluster is still serving requests\./,
 				);
 				assert.deepEqual(findings, ['error host/component-down']);
 			});
@@ -383,7 +383,7 @@ describe('A model of a node', () => {
 			});
 			assert.equal(
 				summary,
-				'The kubelet on cp3 is down because its unit is stopped. etcd serves reads. Could not read cp9.',
+				'The kubelet on cp3 is down because its unit is stopped. etcd is serving reads. Could not read cp9.',
 			);
 		});
 
@@ -393,7 +393,7 @@ describe('A model of a node', () => {
 				makeWorker(state);
 				found(state.kubeconfigs[0]?.health).outcome = 'refused';
 			});
-			assert.equal(summary, 'The kubelet on cp3 cannot do its work because https://10.77.0.1:6443 does not respond.');
+			assert.equal(summary, 'The kubelet on cp3 is not working because https://10.77.0.1:6443 is not responding.');
 			assert.match(action, /Diagnose the control plane nodes/);
 			assert.doesNotMatch(action, /restart/);
 		});
@@ -406,7 +406,7 @@ describe('A model of a node', () => {
 				});
 				assert.equal(
 					summary,
-					'kubectl on cp3 cannot reach the API server because https://10.77.0.1:6443 does not respond. The cluster still serves requests.',
+					'kubectl on cp3 cannot reach the API server because https://10.77.0.1:6443 is not responding. The cluster is still serving requests.',
 				);
 				assert.match(action, /load balancer/);
 			});
@@ -514,7 +514,7 @@ describe('A model of a node', () => {
 				);
 				assert.ok(
 					causes.some(({ because }) =>
-						['it fails for a reason that Quorum did not find', 'its unit is stopped'].includes(because),
+						['something failed that Quorum could not identify', 'its unit is stopped'].includes(because),
 					),
 					summary,
 				);
@@ -543,7 +543,7 @@ describe('A model of a node', () => {
 				behindNat(state);
 				end(state, 'kube-apiserver');
 			});
-			assert.match(summary, /because it fails for a reason that Quorum did not find/);
+			assert.match(summary, /because something failed that Quorum could not identify/);
 		});
 	});
 
@@ -627,7 +627,7 @@ describe('What the cluster and a log say about a host', () => {
 		});
 		assert.equal(
 			summary,
-			'The API server on cp3 is down because it fails for a reason that Quorum did not find. The cluster still serves requests.',
+			'The API server on cp3 is down because something failed that Quorum could not identify. The cluster is still serving requests.',
 		);
 	});
 
@@ -635,7 +635,7 @@ describe('What the cluster and a log say about a host', () => {
 		const { summary } = await replay(state => (found(disk(state, '/var/lib/kubelet').inodes).available = 0));
 		assert.equal(
 			summary,
-			'cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes. The cluster still serves requests.',
+			'cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes. The cluster is still serving requests.',
 		);
 	});
 
@@ -757,7 +757,7 @@ describe('What the cluster and a log say about a host', () => {
 					Object.assign(found(part(state, 'etcd').log), { lines, writtenAt: state.now });
 					if (!isDataRead) delete state.etcdData;
 				});
-				assert.match(action, /the user of etcd|Fix what the error says/);
+				assert.match(action, /the user of etcd|Fix the error that it logs/);
 				return action;
 			};
 			assert.match(await advise('open /var/lib/etcd/.touch', false), /starts without its data/);
@@ -791,7 +791,7 @@ describe('What the cluster and a log say about a host', () => {
 			const { summary, action } = await replay(state => logAt(state, 5000));
 			assert.match(
 				summary,
-				/^The kubelet on cp3 cannot do its work because .* does not trust the CA.* The cluster still serves requests\./,
+				/^The kubelet on cp3 is not working because .* does not trust the CA.* The cluster is still serving requests\./,
 			);
 			assert.doesNotMatch(action, /admin\.conf/);
 		});
@@ -829,7 +829,7 @@ describe('What the cluster and a log say about a host', () => {
 		});
 		assert.equal(
 			summary,
-			'The API server could not be queried: Access is denied. etcd serves reads: 3 of 3 members are healthy.',
+			'The API server could not be queried: Access is denied. etcd is serving reads: 3 of 3 members are healthy.',
 		);
 	});
 
@@ -891,7 +891,7 @@ describe('What the cluster and a log say about a host', () => {
 		assert.deepEqual(causes, []);
 		assert.match(
 			summary,
-			/^Error: kube-apiserver on cp3 runs, .*etcd failed\. etcd works\. A health check failed for an unknown reason: kube-apiserver on cp3/,
+			/^Error: kube-apiserver on cp3 is running, .*etcd failed\. A health check failed for an unknown reason: kube-apiserver on cp3/,
 		);
 	});
 
@@ -1144,7 +1144,7 @@ describe('A component of a host over time', () => {
 		const rejected = await afterRenewal('failed to list *v1.Pod: Unauthorized');
 		assert.match(
 			rejected.summary,
-			/cannot do its work because kube-scheduler started before \S+scheduler\.conf was changed/,
+			/is not working because kube-scheduler started before \S+scheduler\.conf was changed/,
 		);
 		const denied = await afterRenewal(
 			'pods is forbidden: User \\"system:kube-scheduler\\" cannot list resource \\"pods\\"',
@@ -1156,10 +1156,7 @@ describe('A component of a host over time', () => {
 		const { summary } = await replay(state =>
 			Object.assign(found(part(state, 'etcd').health), { outcome: 'error', detail: '404 page not found' }),
 		);
-		assert.match(
-			summary,
-			/etcd on cp3 is not ready because the probes of the kubelet ask for a path that etcd does not have/,
-		);
+		assert.match(summary, /etcd on cp3 is not ready because kubelet probes request a path that etcd does not have/);
 	});
 
 	it('does not say that it listens elsewhere than at the same address', async () => {
@@ -1167,6 +1164,6 @@ describe('A component of a host over time', () => {
 			found(part(state, 'kube-scheduler').health).outcome = 'refused';
 			setLog(state, 'kube-scheduler', { lines: [] });
 		});
-		assert.match(summary, /kube-scheduler on cp3 is down because it fails for a reason that Quorum did not find/);
+		assert.match(summary, /kube-scheduler on cp3 is down because something failed that Quorum could not identify/);
 	});
 });

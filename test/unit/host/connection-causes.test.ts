@@ -113,7 +113,7 @@ describe('The report with tests between hosts', () => {
 
 	it('names the MTU although heartbeats pass', async () => {
 		const { summary } = await replay(state => (state.connections = [peer('only-small')]));
-		assert.match(summary, /large packets are lost from cp3 to cp1 at port 2380/);
+		assert.match(summary, /^Large packets are lost from cp3 to cp1 at port 2380/);
 	});
 
 	it('names the MTU at a load balancer only if no server behind it fails', async () => {

@@ -65,7 +65,7 @@ describe('Open access on nodes', () => {
 			withoutFlags(text, 'authorization-mode').replaceAll('insecure-port', 'authorization-modes'),
 		);
 		const own = causes.find(({ cause }) => cause === 'host/file-refused');
-		assert.match(own?.action ?? '', /^1\) By hand: Rename "--authorization-modes" to "--authorization-mode"\.\n/);
+		assert.match(own?.action ?? '', /^1\) Rename "--authorization-modes" to "--authorization-mode"\.\n/);
 		assert.doesNotMatch(own?.action ?? '', /remove/i);
 		assert.ok(
 			findings.every(
@@ -82,8 +82,8 @@ describe('Open access on nodes', () => {
 				return JSON.stringify(recording);
 			});
 			const action = causes[0]?.action ?? '';
-			assert.match(action, new RegExp(`^1\\) By hand: Re(?:name|place) "--${flag}" .*\\n2\\) Restart`));
-			assert.doesNotMatch(action, /or remove/);
+			assert.match(action, new RegExp(`^1\\) Re(?:name|place) "--${flag}" .*\\n2\\) Restart`));
+			assert.doesNotMatch(action, /or remove|Remove this setting/);
 		}
 	});
 

@@ -69,7 +69,7 @@ describe('Reports of three nodes', () => {
 	it('have no cause if controllers work again after several restarts by hand', () => {
 		const { summary, causes } = judge('restarted-after-renewal');
 		assert.deepEqual(causes, [], summary);
-		assert.match(summary, /^The cluster works: .* restarted 3 times/);
+		assert.match(summary, /restarted 3 times.* The cluster is up: /);
 	});
 
 	it('name controllers that the kubelet keeps restarting without a change of their files', () => {

@@ -39,7 +39,7 @@ describe('A local or a managed cluster that Quorum cannot reach', () => {
 		] as const;
 		for (const [name, command, cluster] of expected) {
 			const text = await diagnose(name, { cluster });
-			assert.match(text, /^The API server does not respond because the .{1,40} is not running\./);
+			assert.match(text, /^The API server is not responding because the .{1,40} is not running\./);
 			assert.match(text, command);
 			assert.doesNotMatch(text, /act now|ssh|VPN|snapshot|etcd|k3s\.yaml/i);
 		}

@@ -33,7 +33,7 @@ describe('A server that has started', () => {
 	it('is not called healthy while an unknown error recurs', async () => {
 		assert.match(
 			(await judge(failing('never seen before'))).text,
-			/^Quorum does not know.*:5, k3s reports: never seen before.*k3s runs, but/,
+			/^Quorum does not know.*:5, k3s reports: never seen before.*k3s is running, but/,
 		);
 	});
 
@@ -80,7 +80,7 @@ describe('A member whose peers are not reachable', () => {
 	it('has no quorum if it elects in vain, which is the one cause and names each peer', async () => {
 		const { causes, action } = await judge(alone);
 		assert.equal(causes.length, 1);
-		assert.match(causes[0], /^K3s has no quorum, because .*0\.2:2380 .*no route.*0\.3:2380 .*refused$/);
+		assert.match(causes[0], /^K3s has no quorum: .*0\.2:2380 .*no route.*0\.3:2380 .*refused$/);
 		assert.match(action, /Check whether etcd runs.*only if a majority is lost for good.*quorum recover assess/s);
 	});
 

@@ -22,7 +22,7 @@ describe('The advice for a data directory that etcd cannot use', function () {
 		'no space left on device': /Free space/,
 		'input/output error': /dmesg/,
 		'not a directory': /exists/,
-		'stale file handle': /Fix what the error says/,
+		'stale file handle': /Fix the error that it logs/,
 	})) {
 		it(`warns of an empty start once, before the cure: ${error}`, async () => {
 			for (const call of ['mkdir /data/etcd', 'open /data/etcd/.touch']) {

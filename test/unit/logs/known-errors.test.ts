@@ -60,7 +60,7 @@ describe('A known error of a pod or an add-on', () => {
 
 	for (const [state, reason, message, expected] of [
 		['ContainerCreating', 'FailedAttachVolume', multiAttach, /attached to another node.*powered off/],
-		['ContainerCreating', 'FailedCreatePodSandBox', rateLimit, /fails on w1: the Cilium agent rejects.*CPU limit/],
+		['ContainerCreating', 'FailedCreatePodSandBox', rateLimit, /is failing on w1: the Cilium agent rejects.*CPU limit/],
 		[
 			'CreateContainerError',
 			'Failed',

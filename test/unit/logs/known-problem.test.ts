@@ -33,13 +33,13 @@ describe('A message that has a check and a remedy, but no explanation of its own
 			'LimitNOFILE',
 			0,
 		],
-		[etcd(0, 'warn', 'found hash mismatch'), 'the members of etcd have different data', 'Stop writes', 1],
-		[etcd(0, 'warn', 'serving /health false; no leader'), 'the health checks of etcd fail', 'other log lines', 1],
+		[etcd(0, 'warn', 'found hash mismatch'), 'the etcd members have different data', 'Stop writes', 1],
+		[etcd(0, 'warn', 'serving /health false; no leader'), 'etcd health checks are failing', 'other log lines', 1],
 	] as const) {
 		it(`is the cause: ${line.slice(-50)}`, async () => {
 			const result = await judged(line);
 			assert.deepEqual([result.causes, result.exitCode], [[because], exitCode]);
-			assert.match(result.text, new RegExp(`^Cause: ${because}\\.[^]*${remedy}`));
+			assert.match(result.text, new RegExp(`^${because}\\.[^]*${remedy}`, 'i'));
 		});
 	}
 
@@ -97,10 +97,10 @@ describe('A cause in a copied text', () => {
 	});
 
 	it('has the name of its fault as its title', async () => {
-		assert.match((await judged(etcd(0, 'panic', 'walpb: crc mismatch'))).text, /^1\. Data is damaged \(/m);
+		assert.match((await judged(etcd(0, 'panic', 'walpb: crc mismatch'))).text, /^1\. etcd: Data is damaged \(/m);
 		assert.match(
 			(await judged(etcd(0, 'fatal', 'read /a/b: input/output error'))).text,
-			/^1\. Disk fails or is read-only \(/m,
+			/^1\. etcd: Disk is failing or read-only \(/m,
 		);
 	});
 

@@ -44,7 +44,7 @@ describe('the headline of a log', () => {
 		['0.log', '2026-01-12T08:00:00.1Z stderr F Error: unknown flag: --old', 'the component has no flag --old'],
 		['0.log', '10.0.0.1: 2026-01-12T08:00:00.1Z stderr F Error: invalid argument "x" for "--v" flag: y', '"x" of --v'],
 		['pods/kube-apiserver-a/0.log', 'Error: [--a and --b are required flags]', 'kube-apiserver stopped: [--a and --b'],
-		['a.log', `Jan 12 08:00:00 a k3s[1]: ${k3s('fatal', 'token CA hash does not match')}`, 'the token of K3s is not'],
+		['a.log', `Jan 12 08:00:00 a k3s[1]: ${k3s('fatal', 'token CA hash does not match')}`, 'K3s token does not match'],
 		[
 			'a.log',
 			k3s('info', 'Failed to test etcd connection: this server is a not a member of the etcd cluster. Found [b]'),
@@ -107,7 +107,7 @@ describe('the headline of a log', () => {
 		],
 	] as const) {
 		it(`is the cause: ${says}`, () => {
-			assert.ok(headline(document, line)?.includes(says), headline(document, line));
+			assert.match(headline(document, line), new RegExp(RegExp.escape(says), 'i'));
 		});
 	}
 

@@ -67,7 +67,7 @@ describe('log checks', () => {
 		const [finding] = findingsOf(judge(digestOf('x.log', ...lines)));
 		assert.match(
 			finding?.message ?? '',
-			/x\.log: “leader failed.*3 times, first.*line 1, at 2026-08-20T12:00:00\.000Z\. The longest duration is 2 s\. Field to: a.*b/,
+			/x\.log: “leader failed.*3 times, first.*line 1, at 2026-08-20T12:00:00\.000Z\. The longest duration is 2 s\. Values of "to": a.*b/,
 		);
 	});
 
@@ -159,7 +159,7 @@ describe('log checks', () => {
 		const verdict = verdictOf('log/other-errors', digestOf('x', line('never seen', { error: 'why' }, 'error')));
 		assert.match(
 			verdict?.kind === 'failed' ? (verdict.findings[0]?.message ?? '') : '',
-			/never seen.*Field error: why/,
+			/never seen.*Values of "error": why/,
 		);
 	});
 

@@ -115,7 +115,7 @@ describe('The folder that `kind export logs` writes', () => {
 	it('calls an unknown program by its pod, and has one cause for pods with the same error', async () => {
 		const failing = [klog('F', 'dial tcp: lookup db.example.com: no such host')];
 		const { stdout } = await runInProcess(['inspect', '.'], exportKind({ kindnet: failing, provisioner: failing }));
-		assert.match(stdout, /^Cause: kube-system\/kindnet-a cannot resolve the name of db\.example\.com\./);
+		assert.match(stdout, /^kube-system\/kindnet-a cannot resolve the name of db\.example\.com\./);
 		assert.doesNotMatch(stdout, /^2\. /m);
 	});
 });

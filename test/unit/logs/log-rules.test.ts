@@ -82,7 +82,7 @@ describe('The rules for logs', () => {
 
 	it('give no advice about etcd for the full disk of another program', () => {
 		const reason = explainError('write /var/log/audit.log: no space left on device', 'kube-apiserver');
-		assert.equal(reason?.because, 'kube-apiserver cannot write /var/log/audit.log, because the disk is full');
+		assert.equal(reason?.because, 'kube-apiserver cannot write /var/log/audit.log: the disk is full');
 		assert.equal(explainError('panic: invalid page type', 'kube-scheduler'), undefined);
 	});
 
@@ -158,7 +158,7 @@ describe('An error that no rule knows', () => {
 			'dial unix /run/containerd/containerd.sock: connect: no such file or directory',
 			'runtime/not-found',
 			'runtime',
-			/runtime does not respond/,
+			/runtime is not responding/,
 		],
 		['open /pki/ca.crt: no such file or directory', 'file/not-found', 'kubelet', /cannot read \/pki\/ca\.crt/],
 		['failed to open key: open /pki/ca.key: permission denied', 'file/permission', 'kubelet', /permission denied/],

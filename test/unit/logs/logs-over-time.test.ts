@@ -41,7 +41,7 @@ describe('An error in a single log', () => {
 		for (const errors of [every(3, 6, 2).map(backOff), [manifest(2)]]) {
 			const { causes, exitCode, text } = await judge([started, ...errors, works(3000), works(97_000)]);
 			assert.deepEqual([causes, exitCode], [[], 0]);
-			assert.match(text, /The log goes on without it/);
+			assert.match(text, /The error does not recur later in the log/);
 			assert.equal((await judge([started, ...errors, works(20)])).exitCode, 1);
 		}
 	});

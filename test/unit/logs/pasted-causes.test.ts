@@ -38,7 +38,7 @@ describe('A denied request of a node', () => {
 	for (const [user, detail, because] of [
 		['', ': unknown node for user "system:node:"', /empty node name/],
 		['w-1', '', /request of the node w-1$/],
-		['w-1', ": node 'w-1' cannot read 'w-2', only its own Node object", /is for the node w-1, but/],
+		['w-1', ": node 'w-1' cannot read 'w-2', only its own Node object", /issued for node w-1, but/],
 	] as const) {
 		it(`is not answered with RBAC: system:node:${user}${detail}`, async () => {
 			const error = `nodes "w-2" is forbidden: User "system:node:${user}" cannot get resource "nodes" in API group "" at the cluster scope${detail}`;
@@ -152,7 +152,7 @@ describe('The log of a ready CoreDNS', function () {
 			],
 		});
 		assert.match(JSON.stringify(report), /an odd error/);
-		assert.doesNotMatch(JSON.stringify(report), /Errors go on/);
+		assert.doesNotMatch(JSON.stringify(report), /logging unrecognized errors/);
 	});
 });
 

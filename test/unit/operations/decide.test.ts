@@ -246,7 +246,7 @@ describe('The recovery decision', () => {
 		const first = host('h1', diskOf('a1', {}));
 		const [way] = decide([first, host('h2', behind('b2')), host('h3', behind('c3'))]).ways;
 		assert.deepEqual([way?.kind, way?.from], ['force-new-cluster', 'h1']);
-		assert.match(way?.reasons.join() ?? '', /^1 of 3 voters have usable files/);
+		assert.match(way?.reasons.join() ?? '', /^1 of 3 voters has usable files/);
 		const received = behind('b2', ['member/snap/0000000000000050.snap.db']);
 		assert.equal(kindsOf(first, host('h2', received), host('h3', behind('c3')))[0], 'start');
 	});

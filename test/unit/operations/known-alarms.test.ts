@@ -15,7 +15,7 @@ describe('Alarms', () => {
 		};
 		assert.throws(
 			() => nospacePlan(state, { snapshotPath: 'a.db', placeOf: () => undefined }),
-			/The alarms are unknown, because no member responds\. m0 \(1\) does not respond: Timed out\./,
+			/The alarms are unknown, because no member responds\. m0 \(1\) is not responding: Timed out\./,
 		);
 	});
 });

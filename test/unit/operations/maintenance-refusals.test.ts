@@ -79,7 +79,7 @@ describe('Maintenance refuses', () => {
 	});
 
 	it('a snapshot of a member that is down', () => {
-		assert.throws(() => memberToAsk(minority, 'm1'), /m1 does not respond/);
+		assert.throws(() => memberToAsk(minority, 'm1'), /m1 is not responding/);
 	});
 });
 

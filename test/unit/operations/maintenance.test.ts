@@ -181,7 +181,7 @@ describe('Maintenance plans', () => {
 		it('restart a member for a new quota only while all are healthy, and warn if two voters tolerate no failure', () => {
 			const plan = nospacePlan(stateOf({ members: [memberOf(0), memberOf(1)] }), { ...options, quotaBytes: 1e9 });
 			assert.match(JSON.stringify(plan.steps.at(-1)?.precheck), /10\.0\.0\.1:2379.*"healthy"/);
-			assert.match(plan.notes.join(), /Two voters tolerate no failure.*not available while a member restarts/);
+			assert.match(plan.notes.join(), /Two voters have no redundancy.*unavailable while a member restarts/);
 		});
 	});
 

@@ -124,7 +124,7 @@ async function run(
 /** What a plan must say, before the approval, for a step that interrupts the cluster. */
 const warnings = [
 	[/^defragment-/, /Reads and writes (are|can be) blocked/],
-	[/^quota-/, /not available while a member restarts/],
+	[/^quota-/, /unavailable while a member restarts/],
 	[/^member-update/, /reads and writes can fail/],
 ] as const;
 

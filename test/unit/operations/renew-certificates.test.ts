@@ -30,7 +30,11 @@ describe('The plan that renews the certificates of kubeadm', () => {
 		['a clock that is behind', { clockOffsetMs: -3_600_000 }, /by 60 min/],
 		['a clock that was set back', { server: { ...valid, notBefore: '2027-06-01' } }, /earlier than the start/],
 		['a kubelet without a certificate', { kubelet: undefined, nodeName: undefined }, /current.pem is missing/],
-		['a node of another cluster', { authorities: [{ ...authority, fingerprint: 'CD:CD' }] }, /another CA than a/],
+		[
+			'a node of another cluster',
+			{ authorities: [{ ...authority, fingerprint: 'CD:CD' }] },
+			/CA differs from that of a/,
+		],
 	] as const) {
 		it(`is refused for ${obstacle}`, () => {
 			assert.throws(() => stepsOf([node('a'), node('b', changes)]), message);

@@ -131,7 +131,7 @@ describe('The action of a cause', () => {
 		for (const verb of ['add', 'remove', 'update', 'promote']) {
 			it(`ends before "member ${verb}", and before the stop that prepares it`, () => {
 				const action = [stop(members), run('member', verb, '1'), run('alarm', 'disarm')];
-				assert.match(written('statefulSet', action).text, /^By hand: Quorum has no plan for this[^\n]*$/);
+				assert.match(written('statefulSet', action).text, /^Quorum has no plan for this[^\n]*$/);
 				assert.deepEqual(written('statefulSet', action.slice(1)).commands, []);
 			});
 		}

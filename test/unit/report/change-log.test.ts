@@ -26,7 +26,7 @@ describe('Changes between repeated diagnoses', () => {
 		const down = log.next(oneDown);
 		assert.match(
 			down,
-			/^\S+Z {2}The cluster works, but one more failure loses quorum .*\n(.*\n)* {2}new: error .*\[etcd\/member-unreachable\]\n/,
+			/^\S+Z {2}m\d is not running\. The cluster is up, but one more failure loses quorum\.\n(.*\n)* {2}new: error .*\[etcd\/member-unreachable\]\n/,
 		);
 		assert.equal(log.next(oneDown), '');
 		assert.match(log.next(healthy), /^ {2}resolved: error .*\[etcd\/member-unreachable\]$/m);

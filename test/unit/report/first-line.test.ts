@@ -31,56 +31,74 @@ function textOf(findings: readonly Finding[], more: Partial<Report> = { state: s
 	return toText({ takenAt: 1, cluster: { id: '', name: '' }, members: [], notes: [], verdicts, ...more });
 }
 
-const firstLine = (text: string) => text.split('\n')[0];
+/** Its one or two lines. */
+const headline = (text: string) => text.split('\n\n')[0].trimEnd();
 
-describe('The first line of a report', () => {
+describe('The headline of a report', () => {
 	const kubernetes = { isReady: true, nodes: 3, readyNodes: 3 };
 
-	const healthy = 'The cluster works: 3 of 3 members are healthy. It tolerates 1 failure.';
+	const healthy = 'The cluster is up: 3 of 3 members are healthy. It tolerates 1 failure.';
 
 	for (const [about, state] of [
 		[{ state: sound }, healthy],
-		[{ kubernetes }, 'The API server works, 3 of 3 nodes are ready.'],
+		[{ kubernetes }, 'The API server is up, and 3 of 3 nodes are ready.'],
 	] as const) {
 		it(`has an error before the state, and never an improvement (${Object.keys(about).join()})`, () => {
-			assert.equal(firstLine(textOf([findingOf('web')], about)), `Error: web fails. ${state}`);
-			assert.equal(firstLine(textOf([findingOf('web', { isHygiene: true })], about)), state);
+			assert.equal(headline(textOf([findingOf('web')], about)), `Error: web fails.\n${state}`);
+			assert.equal(headline(textOf([findingOf('web', { isHygiene: true })], about)), state.replace('. ', '.\n'));
 		});
 	}
 
 	const degraded = { ...sound, healthy: 2, tolerates: 0 };
 	const down = { ...degraded, reads: 'fail', writes: 'fail' } as const;
 	for (const [about, state] of [
-		[{ state: sound, kubernetes }, 'The cluster still serves requests.'],
-		[{ state: degraded, kubernetes }, 'The cluster works, but one more failure loses quorum.'],
-		[{ state: sound, kubernetes: { isReady: false } }, 'etcd works.'],
-		[{ kubernetes }, 'The cluster still serves requests.'],
+		[{ state: sound, kubernetes }, 'The cluster is still serving requests.'],
+		[{ state: degraded, kubernetes }, 'The cluster is up, but one more failure loses quorum.'],
+		[{ state: sound, kubernetes: { isReady: false } }, 'etcd is up.'],
+		[{ kubernetes }, 'The cluster is still serving requests.'],
 		[{ state: down }, 'Reads and writes fail.'],
-		[{ state: { ...sound, reads: 'unknown' } }, 'It is not known whether the cluster works.'],
+		[{ state: { ...sound, reads: 'unknown' } }, 'Quorum cannot tell whether the cluster is up.'],
 	] as const) {
 		it(`says "${state}" ${about.state === down ? 'before' : 'after'} a cause on a host`, () => {
 			const web = findingOf('web');
 			const causes = [causeOf(web, { effect: 'The API server on cp3 is down', impact: 'api-server', layer: 'host' })];
 			const cause = 'The API server on cp3 is down because the disk is slow.';
 			assert.equal(
-				firstLine(textOf([web], { ...about, causes })),
-				about.state === down ? `${state} ${cause}` : `${cause} ${state}`,
+				headline(textOf([web], { ...about, causes })),
+				about.state === down ? `${state} ${cause}` : `${cause}\n${state}`,
 			);
 		});
 	}
+
+	it('says what one member means for redundancy', () => {
+		const state = { ...sound, members: 1, healthy: 1, tolerates: 0 };
+		assert.equal(
+			headline(textOf([], { state })),
+			'The cluster is up: its only etcd member is healthy.\nWith one member, etcd has no redundancy.',
+		);
+	});
+
+	it('capitalizes a reason, but not a name at its start', () => {
+		const member = findingOf('a', { subject: { kind: 'member', name: 'a', endpoint: 'http://a:2379' } });
+		const start = (finding: Finding, because: string) =>
+			textOf([finding], { causes: [causeOf(finding, { because })] }).split('\n')[0];
+		assert.equal(start(findingOf('web'), 'a client is slow'), 'A client is slow.');
+		assert.equal(start(findingOf('web'), 'etcd is slow'), 'etcd is slow.');
+		assert.equal(start(member, 'a is not running'), 'a is not running.');
+	});
 
 	it('says that an outage has more than one cause', () => {
 		const [a, b] = [findingOf('a'), findingOf('b')];
 		const causes = [a, b].map(each => causeOf(each, { impact: 'outage' }));
 		assert.equal(
-			firstLine(textOf([a, b], { state: down, causes })),
+			headline(textOf([a, b], { state: down, causes })),
 			'Reads and writes fail because the disk is slow. There is 1 more cause.',
 		);
 	});
 
 	it('does not say that the cluster works while its API server is not ready', () => {
 		const text = textOf([], { state: sound, kubernetes: { isReady: false } });
-		assert.equal(firstLine(text), 'etcd works, but the API server is not ready.');
+		assert.equal(headline(text), 'The API server is not ready.\netcd is up.');
 	});
 
 	it('leaves improvements to one line at the end, which names their severity', () => {
@@ -89,7 +107,7 @@ describe('The first line of a report', () => {
 		);
 		const slow = findingOf('disk', { severity: 'warning' });
 		const text = textOf([slow, ...findings], { state: sound, causes: [causeOf(slow, {})] });
-		assert.equal(firstLine(text), 'The cluster works, but the disk is slow.');
+		assert.equal(headline(text), 'The disk is slow.\nThe cluster is up.');
 		assert.doesNotMatch(text, /m0 fails/);
 		assert.equal(
 			text.split('\n').at(-3),
@@ -103,12 +121,12 @@ describe('The first line of a report', () => {
 		const refused = findingOf('login', { check: 'etcd/authentication-required' });
 		const causes = [causeOf(slow, { impact: 'workloads' }), causeOf(refused, { because: 'etcd requires a password' })];
 		assert.equal(
-			firstLine(textOf([slow, refused], { state, causes })),
-			'The cluster could not be checked because etcd requires a password. Note: the disk is slow.',
+			headline(textOf([slow, refused], { state, causes })),
+			'The cluster could not be checked because etcd requires a password. Also, the disk is slow.',
 		);
 		assert.equal(
-			firstLine(textOf([slow], { state, causes })),
-			'It is not known whether reads and writes work. Note: the disk is slow.',
+			headline(textOf([slow], { state, causes })),
+			'It is not known whether reads and writes work. Also, the disk is slow.',
 		);
 	});
 
@@ -116,35 +134,38 @@ describe('The first line of a report', () => {
 		const subject = { kind: 'object', apiVersion: 'v1', kindName: 'Node', name: 'node-1' } as const;
 		const ofNodes = ['node-1', 'node-2'].map(name => findingOf(name, { check: 'kubernetes/node', subject }));
 		assert.equal(
-			firstLine(textOf([findingOf('web'), ...ofNodes])),
-			`Error: node-1 fails. (1 more of this kind) ${healthy}`,
+			headline(textOf([findingOf('web'), ...ofNodes])),
+			`Error: node-1 fails. (1 more like this)\n${healthy}`,
 		);
 	});
 
 	it('has only the title of a long message about the whole cluster', () => {
 		const long = findingOf('web', { subject: { kind: 'cluster' }, message: 'It fails. '.repeat(30) });
-		assert.equal(firstLine(textOf([long])), `Error: Pod is not ready. ${healthy}`);
+		assert.equal(headline(textOf([long])), `Error: Pod is not ready.\n${healthy}`);
 	});
 
 	it('counts workloads without a ready pod, although no check knows why', () => {
 		const unready = { ...kubernetes, unreadyWorkloads: 6 };
 		assert.equal(
-			firstLine(textOf([], { kubernetes: unready })),
-			'The API server works, 3 of 3 nodes are ready. 6 workloads have no ready pod.',
+			headline(textOf([], { kubernetes: unready })),
+			'6 workloads have no ready pod.\nThe API server is up, and 3 of 3 nodes are ready.',
 		);
-		assert.match(firstLine(textOf([], { state: sound, kubernetes: unready })) ?? '', /6 workloads have no ready pod/);
+		assert.match(headline(textOf([], { state: sound, kubernetes: unready })) ?? '', /6 workloads have no ready pod/);
 	});
 
-	it('adds a warning to the state, but no possible improvement', () => {
-		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning' })])), `${healthy} Warning: web fails.`);
-		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning', isHygiene: true })])), healthy);
+	it('has a warning before the state, but no possible improvement', () => {
+		assert.equal(headline(textOf([findingOf('web', { severity: 'warning' })])), `Warning: web fails.\n${healthy}`);
+		assert.equal(
+			headline(textOf([findingOf('web', { severity: 'warning', isHygiene: true })])),
+			healthy.replace('. ', '.\n'),
+		);
 	});
 
 	it('does not hide an error behind a cause that can wait', () => {
 		const slow = findingOf('disk', { check: 'etcd/slow', severity: 'warning' });
 		assert.equal(
-			firstLine(textOf([slow, findingOf('web')], { state: sound, causes: [causeOf(slow, {})] })),
-			'The cluster works, but the disk is slow. Error: web fails.',
+			headline(textOf([slow, findingOf('web')], { state: sound, causes: [causeOf(slow, {})] })),
+			'The disk is slow. Error: web fails.\nThe cluster is up.',
 		);
 	});
 
@@ -153,8 +174,8 @@ describe('The first line of a report', () => {
 		const because = `the registry ${'very.'.repeat(15)}long.example has an unknown CA`;
 		const causes = [causeOf(slow, {}), causeOf(web, { effect: 'web cannot start', because, impact: 'workloads' })];
 		const text = textOf([web, slow], { state: sound, causes });
-		assert.equal(firstLine(text), `web cannot start because ${because}. etcd works.`);
-		assert.match(text, /^2\. Title \(can wait until morning\)\n {3}Cause: the disk is slow\.$/m);
+		assert.equal(headline(text), `web cannot start because ${because}.\netcd is up.`);
+		assert.match(text, /^2\. Title \(can wait until morning\)\n {3}The disk is slow\.$/m);
 	});
 });
 
@@ -164,7 +185,7 @@ describe('The messages of a report', () => {
 
 	it('are whole and wrapped, also with several lines', () => {
 		const text = textOf([findingOf('web', { message: long })]);
-		assert.match(firstLine(text) ?? '', /^Error: Pod is not ready \(1\): web\. The cluster/);
+		assert.match(headline(text) ?? '', /^Error: Pod is not ready \(1\): web\.\nThe cluster/);
 		assert.ok(words(text).includes(words(long)), text);
 		assert.deepEqual(
 			text

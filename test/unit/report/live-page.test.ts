@@ -23,9 +23,9 @@ describe('The live page', () => {
 
 	it('says what a latency needs, instead of an empty chart', () => {
 		const page = renderLive(healthy(), { trends: makeTrends(3, false) });
-		assert.match(words(page), /Charts of latency need access to \/metrics of etcd/);
+		assert.match(words(page), /Latency charts need access to the etcd \/metrics endpoint/);
 		assert.doesNotMatch(page, /data-figure="(fsyncP99|peerRoundTrip)"/);
-		assert.doesNotMatch(renderLive(healthy(), { trends: makeTrends(9) }), /need access to <code>|measured (yet|every)/);
+		assert.doesNotMatch(renderLive(healthy(), { trends: makeTrends(9) }), /Latency charts need|measured (yet|every)/);
 	});
 
 	it('leaves the figures of earlier diagnoses to pages without charts, and keeps their results', () => {
@@ -46,7 +46,7 @@ describe('The live page', () => {
 
 	it('has a red icon for a cause that says "act now", although the cluster works', () => {
 		const page = renderLive(replayRun('test/recordings/one-member-down-3.6.json'));
-		assert.match(page, /<header class="top error">.*The cluster works.*act now/s);
+		assert.match(page, /<header class="top error">.*The cluster is up.*act now/s);
 		assert.match(
 			renderLive(runOf(secureFactsOf({ anonymousReads: each(() => ({ accepted: true })) }))),
 			/<header class="top warning">/,
@@ -71,12 +71,18 @@ describe('The live page', () => {
 		const [leader] = run.report.members.filter(({ role }) => role === 'leader');
 		const { id, name, endpoint } = run.report.members.find(each => each !== leader);
 		const members = [
-			{ ...leader, lapse: { silence: 'no answer for 2 s' } },
-			{ id, name, endpoint, role: 'unknown', lapse: { silence: 'no answer for 9 s', last: '10 s ago: follower' } },
+			{ ...leader, lapse: { silence: 'no response for 2 sec' } },
+			{
+				id,
+				name,
+				endpoint,
+				role: 'unknown',
+				lapse: { silence: 'no response for 9 sec', last: '10 sec ago: follower' },
+			},
 		];
 		const text = words(renderLive(run, { members }));
-		assert.match(text, new RegExp(`! ${leader.name} no answer for 2 s ✕ ${name} no answer for 9 s`));
-		assert.match(text, new RegExp(`${name} 10 s ago: follower`));
+		assert.match(text, new RegExp(`! ${leader.name} no response for 2 sec ✕ ${name} no response for 9 sec`));
+		assert.match(text, new RegExp(`${name} 10 sec ago: follower`));
 	});
 
 	it('is sent only what has changed', () => {

@@ -65,8 +65,8 @@ describe('The text for one fault', function () {
 
 	it('has one example of a field that varies, and no empty field', async () => {
 		const text = (await inspectSaved('etcd-1-061')).replace(/\s+/g, ' ');
-		assert.match(text, /Field remote varies, for example: [\d.:]+ /);
-		assert.doesNotMatch(text, /Field request content/);
+		assert.match(text, /The value of "remote" varies, for example: [\d.:]+ /);
+		assert.doesNotMatch(text, /"request content"/);
 	});
 
 	it('says once how many checks could not run', () => {

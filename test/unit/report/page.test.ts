@@ -18,13 +18,16 @@ const flat = (page: string) => page.replace(/\s*([<>])\s*/g, '$1');
 describe('The cluster page', () => {
 	it('starts with the state and the cause, and shows the member that does not respond', () => {
 		const page = flat(toHtml(recorded('one-member-down-3.6.json'), '1'));
-		assert.match(page, /<h1>The cluster works, but one more failure loses quorum because m0 is not running\.<\/h1>/);
+		assert.match(
+			page,
+			/<h1>m0 is not running\.<\/h1>\s*<p class="detail">The cluster is up, but one more failure loses quorum\./,
+		);
 		assert.match(
 			page,
 			/<span class="node down error[^>]*><span class="disc"[^>]*>✕<\/span><b title="m0">m0<\/b><small>no response<\/small>/,
 		);
-		assert.match(page, /<output>m0 does not respond\. 2 of 3 voters are left\./);
-		assert.match(page, /<output>Without m1: 1 of 3 voters are left\. The cluster loses quorum/);
+		assert.match(page, /<output>m0 is not responding\. 2 of 3 voters are left\./);
+		assert.match(page, /<output>Without m1: 1 of 3 voters is left\. The cluster loses quorum/);
 	});
 
 	it('does not call a member without a leader a follower', () => {
@@ -37,7 +40,7 @@ describe('The cluster page', () => {
 		const statuses = each(index => statusOf(index, index === 2 ? { leaderId: '0' } : {}));
 		assert.match(
 			toHtml(runOf(factsOf({ statuses })), '1'),
-			/Without m1: 1 of 3 voters are left\. The cluster loses quorum/,
+			/Without m1: 1 of 3 voters is left\. The cluster loses quorum/,
 		);
 	});
 
@@ -45,13 +48,13 @@ describe('The cluster page', () => {
 		const members = [memberOf(0), memberOf(1), memberOf(2, { isLearner: true })];
 		const statuses = except(each(statusOf), 2, silent(2));
 		const facts = factsOf({ statuses, memberLists: each(() => memberListOf({ members })) });
-		assert.match(toHtml(runOf(facts), '1'), /2 of 2 voters respond/);
+		assert.match(toHtml(runOf(facts), '1'), /2 of 2 voters are responding/);
 	});
 
 	it('shows tolerated failures and databases of a healthy cluster, and no cause', () => {
 		const page = flat(toHtml(recorded('healthy-3.6.json'), '1'));
-		assert.match(page, /<output>Without m1: 2 of 3 voters are left\. The cluster works/);
-		assert.match(page, /<td>0 % of 2 GiB<\/td><td>4 KiB<\/td><td>0<\/td>/);
+		assert.match(page, /<output>Without m1: 2 of 3 voters are left\. The cluster stays up/);
+		assert.match(page, /<td>[\d.]+ [KM]iB of 2 GiB<\/td><td>4 KiB<\/td><td>0<\/td>/);
 		assert.doesNotMatch(page, /Fix these/);
 	});
 

@@ -28,10 +28,9 @@ function withSilent(reply: ReturnType<typeof silent>): Partial<Facts> {
 const stopped = { ...withSilent(silent(1, 'tcp', 'connect ECONNREFUSED')), peerConnections: [] };
 
 describe('The words of a cause', () => {
-	it('say that one member is not running, and mark no step with a command "By hand"', () => {
+	it('name the member that is not running', () => {
 		const text = flatText(stopped);
-		assert.match(text, / 1\. Member is not running \(act now\) .* 1\) Find out why m1 stopped/);
-		assert.doesNotMatch(text, /By hand/);
+		assert.match(text, / 1\. Member m1 is not running \(act now\) .* 1\) Find out why m1 stopped/);
 	});
 
 	it('do not say that reads fail if this machine has no route to any member', () => {
@@ -80,7 +79,7 @@ describe('The words of a cause', () => {
 		it('name it, and reissue it before any restart', () => {
 			const text = textWith({});
 			assert.match(text, /because the CA certificate "CN=etcd-ca" expired on 2026-08-19 at 08:40 UTC\./);
-			assert.match(text, /Do not restart a member yet.* 1\) Reissue .* openssl x509 .* 3\) By hand: Restart etcd/);
+			assert.match(text, /Do not restart a member yet.* 1\) Reissue .* openssl x509 .* 3\) Restart etcd/);
 			assert.doesNotMatch(text, /kubeadm certs|static pod| 2\. /);
 		});
 

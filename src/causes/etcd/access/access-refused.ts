@@ -12,7 +12,7 @@ import { manual, onHost, type ManualStep } from '../../../model/action.ts';
  */
 export default manualCause({
 	id: 'etcd/access-refused',
-	title: 'Connection to etcd is rejected',
+	title: 'etcd rejects the connection',
 	needs: ['linearizableReads'],
 	uses: ['hosts'],
 	explains: [

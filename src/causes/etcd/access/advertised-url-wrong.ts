@@ -29,7 +29,7 @@ const flag = 'advertise-client-urls';
  */
 export default cause({
 	id: 'etcd/advertised-url-wrong',
-	title: 'Member advertises a client URL that does not work',
+	title: 'Advertised client URL does not work',
 	needs: ['statuses', 'memberLists'],
 	uses: ['advertisedUrls', 'peerConnections', 'metrics'],
 	explains: ['etcd/advertised-url-unusable', 'etcd/endpoint-not-advertised', 'etcd/certificate-names-mismatch'],
@@ -45,14 +45,13 @@ export default cause({
 			return;
 		}
 		const affected = [...new Set(wrong.map(({ member }) => member))];
+		const names = namesOf(affected.map(({ name, id }) => name || id));
 		const froms = affected.map(({ id }) => ({ memberId: id, endpoint: '' }));
 		const isUrgent =
 			first.isForeign || isListInUse(facts) || (members.length > 1 && affected.length === members.length);
 		yield {
-			effect: t(
-				'Clients that use the member list cannot reach {0}',
-				namesOf(affected.map(({ name, id }) => name || id)),
-			),
+			about: names,
+			effect: t('Clients that use the member list cannot reach {0}', names),
 			because: t('{0} advertises {1}, {2}', first.member.name || first.member.id, first.url, first.which ?? ''),
 			evidence: wrong.map(unusableUrlMessage),
 			action: affected.flatMap(member => correct(member, facts)),

@@ -21,7 +21,7 @@ const component = 'kube-apiserver';
  */
 export default cause({
 	id: 'etcd/api-server-endpoints',
-	title: 'API server uses only etcd members that do not respond',
+	title: 'API server uses only etcd members that are not responding',
 	needs: ['manifests', 'statuses', 'memberLists', 'linearizableReads'],
 	uses: ['pods'],
 	explains: outageSymptoms,
@@ -39,7 +39,7 @@ export default cause({
 			const down = used.filter(reply => reply !== undefined).filter(isDown);
 			if (servers.length > 0 && down.length === servers.length) {
 				yield {
-					because: t('it uses only {0}, which does not respond', namesOf(down.map(nameOf))),
+					because: t('it uses only {0}, which is not responding', namesOf(down.map(nameOf))),
 					evidence: [
 						document === undefined
 							? t('--etcd-servers is {0}. The other members respond.', servers.join(','))

@@ -13,6 +13,7 @@ import { manualCause } from '../../../engine/cause.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { answersOf, failedReplies, type FailedReply } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { namesOf } from '../../../base/name-list.ts';
 import { manual, type ManualStep } from '../../../model/action.ts';
 import { stepMember } from '../../../etcd/analysis/votes.ts';
 import { diagnoseMembers } from '../../../etcd/steps/host-steps.ts';
@@ -25,7 +26,7 @@ import type { Explanation } from '../../../model/cause.ts';
  */
 export default manualCause({
 	id: 'etcd/client-port-silent',
-	title: 'Member runs, but does not serve clients',
+	title: 'Member is running, but not serving clients',
 	needs: ['statuses', 'metrics'],
 	uses: [...linkFacts, 'now', 'hosts', 'presence'],
 	explains: outageSymptoms,
@@ -35,6 +36,7 @@ export default manualCause({
 		for (const [refusal, alike] of Map.groupBy(running, classifyRefusal)) {
 			const replies = alike.map(({ reply }) => reply);
 			yield {
+				about: namesOf(replies.map(nameOf)),
 				...explainRefusal(refusal, alike),
 				mayBeSetting: { members: replies, errors: replies.map(({ silence }) => silence.message) },
 				impact: statuses.every(isDown) ? 'outage' : 'load',
@@ -71,6 +73,7 @@ export default manualCause({
 			const isPeerPortSilent = peer?.answer.status === undefined && reply.silence.stage === 'deadline';
 			if (isVoting && isPeerPortSilent && isSlowForPeers(reply.memberId, metrics)) {
 				yield {
+					about: name,
 					because: t('the etcd process on {0} is short of CPU or is paused, or its network is overloaded', name),
 					evidence: [`${name}: ${reply.silence.message}`, t('Its peers receive data from it, but late.')],
 					action: giveCpu([reply], { statuses }),
@@ -80,6 +83,7 @@ export default manualCause({
 				};
 			} else if (isVoting || peerPortResponds) {
 				yield {
+					about: name,
 					...(isVoting
 						? explainVoter(reply)
 						: explainNotJoined(reply, peer?.endpoint ?? '', usesPeerTls({ peerConnections }))),
@@ -105,8 +109,8 @@ function explainVoter(reply: FailedReply): Explained {
 			);
 	return {
 		because: isClosed
-			? t('nothing listens at the client URL of {0}, although the member runs', name)
-			: t('the client port of {0} does not respond, although the member runs', name),
+			? t('nothing is listening on the client URL of {0}, although the member is running', name)
+			: t('the client port of {0} is not responding, although the member is running', name),
 		evidence: [`${name}: ${reply.silence.message}`, t('Its peers receive data from it.')],
 		action: [manual(advice, { members: [stepMember(reply)], effect: 'interrupts' })],
 		// Clients leave a closed port at once, but wait at one that hangs.
@@ -117,8 +121,8 @@ function explainVoter(reply: FailedReply): Explained {
 function explainNotJoined(reply: FailedReply, peerUrl: string, hasPeerTls: boolean): Explained {
 	const name = nameOf(reply);
 	const advice = hasPeerTls
-		? t('The end of its log shows what it waits for. Check the peer ports and peer certificates.')
-		: t('The end of its log shows what it waits for. Check the peer ports.');
+		? t('The end of its log shows what it is waiting for. Check the peer ports and peer certificates.')
+		: t('The end of its log shows what it is waiting for. Check the peer ports.');
 	return {
 		because: t('{0} has started, but has not joined the cluster', name),
 		evidence: [`${name}: ${reply.silence.message}`, t('Its peer port {0} responds.', peerUrl)],

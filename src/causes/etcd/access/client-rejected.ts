@@ -4,7 +4,7 @@ import { explainFailures } from '../../../etcd/analysis/request-explanations.ts'
 /** The members are healthy, but a client sends requests that they do not accept. */
 export default cause({
 	id: 'etcd/client-rejected',
-	title: 'etcd rejects the requests of a client',
+	title: 'etcd is rejecting client requests',
 	isProved: true,
 	needs: ['metrics'],
 	uses: ['authentication', 'anonymousReads'],

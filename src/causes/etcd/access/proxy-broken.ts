@@ -12,7 +12,7 @@ type ProxyFacts = Pick<Facts, 'endpoints' | 'statuses' | 'memberLists' | 'linear
 /** Every member responds at another endpoint, so the one that fails is a proxy, a load balancer or an old address. */
 export default manualCause({
 	id: 'etcd/proxy-broken',
-	title: 'An endpoint does not lead to the members',
+	title: 'Endpoint does not lead to the members',
 	needs: ['endpoints', 'statuses', 'memberLists', 'linearizableReads'],
 	explains: [
 		'etcd/read-fails',
@@ -30,16 +30,16 @@ export default manualCause({
 			yield {
 				effect: t('Clients that use {0} cannot reach etcd', nameOf(failed)),
 				because: isProxy
-					? t('this gRPC proxy does not get through to the members, which work')
+					? t('this gRPC proxy cannot reach the members, although they are up')
 					: isGone
 						? t('it is the address of a stopped proxy or of no current member')
-						: t('it does not forward them to the members, which work'),
+						: t('it does not forward requests to the members, although they are up'),
 				evidence: [silence.message, t('Reads work at {0}.', working.join(', '))],
 				action: [
 					manual(
 						isProxy
 							? t(
-									'Read in the log of the proxy why it cannot connect. Restart it with the client URLs of the members in --endpoints, and with a certificate that they accept.',
+									'Check the proxy log for why it cannot connect. Restart it with the client URLs of the members in --endpoints, and with a certificate that they accept.',
 								)
 							: t(
 									'If this is a proxy or load balancer, make sure that it runs and has the client URLs of the members as its backends. Otherwise, remove it from the endpoints of the clients.',

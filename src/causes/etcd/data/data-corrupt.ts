@@ -37,7 +37,7 @@ const sources: readonly CheckId[] = ['etcd/data-differs', 'etcd/alarm-corrupt', 
  */
 export default cause({
 	id: 'etcd/data-corrupt',
-	title: 'Data of a member differs from the others',
+	title: 'Data differs from the other members',
 	isProved: true,
 	needs: ['now'],
 	uses: ['statuses', 'memberLists', 'metrics', 'manifests'],
@@ -69,7 +69,7 @@ export default cause({
 		if (wrong.length > 1) {
 			const members = wrong.map(({ id }) => whoIs(id, facts));
 			yield {
-				because: t('{0} have other data than the majority', namesOf(members.map(nameOf))),
+				because: t('the data on {0} differs from the majority', namesOf(members.map(nameOf))),
 				evidence: [...outvoted.map(({ message }) => message), contents],
 				action: replaceTogether(wrong, facts, isRefused),
 				impact: isRefused ? 'outage' : 'writes',
@@ -83,10 +83,11 @@ export default cause({
 			const who = whoIs(id, facts);
 			const name = nameOf(who) || id;
 			yield {
+				about: name,
 				because:
 					hasMoreData(stepMember(who), facts) && !hasOnlyHigherRevision(stepMember(who), facts)
 						? t('{0} has more data than the majority, which may have lost it', name)
-						: t('{0} has other data than the majority', name),
+						: t('the data on {0} differs from the majority', name),
 				evidence: [
 					...seen.filter(({ subject }) => subject.kind === 'member' && subject.id === id).map(({ message }) => message),
 					contents,

@@ -17,7 +17,7 @@ import { manual } from '../../../model/action.ts';
  */
 export default manualCause({
 	id: 'etcd/database-blocked',
-	title: 'Members run, but their databases are blocked',
+	title: 'Member databases are blocked',
 	needs: ['versions', 'statuses'],
 	uses: ['metrics', 'memberLists', 'peerConnections'],
 	explains: outageSymptoms,
@@ -35,8 +35,8 @@ export default manualCause({
 			yield {
 				because:
 					blocked.length === 1
-						? t('{0} runs, but its database is blocked by a defragmentation or a stalled disk', names)
-						: t('{0} run, but their databases are blocked by a defragmentation or a stalled disk', names),
+						? t('{0} is running, but its database is blocked by a defragmentation or a stalled disk', names)
+						: t('{0} are running, but their databases are blocked by a defragmentation or a stalled disk', names),
 				evidence: [t('The HTTP pages of {0} respond, while requests to the database time out.', names)],
 				action: [
 					manual(

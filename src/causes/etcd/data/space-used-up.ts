@@ -40,7 +40,7 @@ import { compactsAutomatically } from '../../../model/flags.ts';
  */
 export default cause({
 	id: 'etcd/space-used-up',
-	title: 'Database fills its space quota',
+	title: 'Database is filling its space quota',
 	isProved: true,
 	needs: ['metrics', 'now'],
 	uses: ['statuses', 'apiServerMetrics', 'manifests', 'memberLists', 'hosts', 'peerConnections'],
@@ -77,6 +77,7 @@ export default cause({
 		const quota = formatBytes(shown.quotaBytes);
 		const over = !isReached && isOverQuota(shown) ? shown : undefined;
 		yield {
+			...(full.length < sizes.length && { about: namesOf(full.map(each => nameOf(each.from))) }),
 			because: !isReached
 				? describeBeforeAlarm(over, quota)
 				: isAll
@@ -140,7 +141,7 @@ function explainUnmeasured(members: readonly From[]): Proposed[] {
 
 function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	return t(
-		'{0} uses {1}: {2} for data and its old versions, {3} are free after a defragmentation.',
+		'{0} uses {1}: {2} for data and its history, and {3} that a defragmentation would free.',
 		nameOf(from),
 		formatBytes(sizeBytes),
 		formatBytes(inUseBytes),
@@ -200,7 +201,7 @@ function keepCompacting({ apiServerMetrics, manifests = [], ...facts }: QuotaFac
 	return [
 		{
 			...step,
-			text: `${t('Unless a client such as Kubernetes compacts, keep the database from filling again.')} ${step.text}`,
+			text: `${t('Keep the database from filling up again, unless a client such as Kubernetes compacts it.')} ${step.text}`,
 		},
 	];
 }

@@ -13,7 +13,7 @@ import { findWhyDown } from '../../../etcd/steps/host-steps.ts';
 /** The process of a member ends again and again. Only its host shows why. */
 export default manualCause({
 	id: 'etcd/crash-loop',
-	title: 'Member crashes repeatedly',
+	title: 'Member keeps crashing',
 	needs: [],
 	uses: historyFacts,
 	explains: outageSymptoms,
@@ -35,7 +35,7 @@ export default manualCause({
 		const isSecondary =
 			!hasEnded && down.length > 0 && members.every(each => findingsOfMember(down, each).length === 0);
 		const fix = t(
-			'Fix what ends {0}. If its log shows no error, check for an out-of-memory kill and a failed liveness probe. Keep its data, and do not restart other members meanwhile.',
+			'Fix what makes {0} exit. If its log shows no error, check for an out-of-memory kill and a failed liveness probe. Keep its data, and do not restart other members meanwhile.',
 			names,
 		);
 		yield {
@@ -45,7 +45,8 @@ export default manualCause({
 				other.id === 'etcd/not-a-member' && members.every(each => findingsOfMember(other.findings, each).length > 0),
 			// If it ended while it was asked, its ports and connections show nothing else.
 			isFallback: !facts.presence || !hasEnded,
-			because: looping.length === 1 ? t('{0} crashes repeatedly', name) : t('{0} crash repeatedly', names),
+			about: names,
+			because: looping.length === 1 ? t('{0} keeps crashing', name) : t('{0} keep crashing', names),
 			evidence: [
 				...signs.map(({ message }) => message),
 				...looping.flatMap(describeEnds),
@@ -68,7 +69,7 @@ export default manualCause({
 function describeEnds({ member, lastLifeMs, dropOuts }: MemberHistory): string[] {
 	const name = nameOf(member);
 	if (lastLifeMs !== undefined) {
-		return [t('{0} ran for about {1} before its last end.', name, formatDuration(Math.max(1, lastLifeMs)))];
+		return [t('{0} ran for about {1} before it last exited.', name, formatDuration(Math.max(1, lastLifeMs)))];
 	}
 	return dropOuts ? [t('{0} has counted the lost connections to {1}.', nameOf(dropOuts.peer), name)] : [];
 }

@@ -37,7 +37,7 @@ import { etcdctl, quorum, readLog, respondingVoters, restart, start } from '../.
 /** Members do not respond, and no other cause shows why. */
 export default cause({
 	id: 'etcd/member-down',
-	title: 'Members do not respond',
+	title: 'Members are not responding',
 	needs: ['statuses'],
 	uses: [...linkFacts, 'endpoints', 'now', 'hosts', 'presence'],
 	explains: outageSymptoms,
@@ -162,7 +162,7 @@ function adviseIfGone(down: readonly FailedReply[], facts: Pick<Facts, 'statuses
 		return [];
 	}
 	const names = allNamesOf(gone.map(nameOf));
-	const check = t('Go on only if {0} cannot return: the machine or its disk is gone for good.', names);
+	const check = t('Continue only if {0} cannot return: the machine or its disk is gone for good.', names);
 	const text = t('Remove each such member, one at a time. Then add new ones.');
 	const ids = gone.flatMap(({ memberId }) => memberId ?? []);
 	return [
@@ -182,7 +182,7 @@ function describeDropOuts(down: FailedReply, facts: HistoryFacts): string[] {
 	return dropOuts && ends > 2
 		? [
 				t(
-					'{0} has dropped out {1} times since {2} started, so it may be crashing.',
+					'{0} has dropped out {1} {1|time|times} since {2} started, so it may be crashing.',
 					nameOf(down),
 					ends,
 					nameOf(dropOuts.peer),
@@ -197,7 +197,7 @@ function unlessWaiting(down: readonly FailedReply[], facts: Pick<Facts, 'statuse
 		return [];
 	}
 	const text = t(
-		'{0} may only wait for quorum. If the cluster has other members, start those that are stopped, with their existing data, and diagnose again with all endpoints instead of the next steps.',
+		'{0} may just be waiting for quorum. If the cluster has other members, start those that are stopped, with their existing data, and diagnose again with all endpoints instead of the next steps.',
 		namesOf(down.map(nameOf)),
 	);
 	return [manual(text)];
@@ -211,12 +211,12 @@ function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean
 	const steps: Step[] = [];
 	if (stopped[0]) {
 		const warning = t(
-			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
+			'Do not restore a snapshot yet. Do not start any member with an empty data directory: its vote can lose acknowledged writes.',
 		);
 		const names = allNamesOf(stopped.map(({ name }) => name));
 		const text = mayCrash
 			? t(
-					'A start does not cure a crash. After the fix, start {0} with the existing data, unless it starts by itself.',
+					'Starting it does not fix the crash. After the fix, start {0} with the existing data, unless it starts by itself.',
 					names,
 				)
 			: t('Start {0} again with the existing data.', names);
@@ -229,7 +229,7 @@ function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean
 		steps.push(
 			readLog(
 				hanging[0],
-				t('{0} may only wait for quorum. If it still does not respond, read its log.', hanging[0].name),
+				t('{0} may just be waiting for quorum. If it still does not respond, read its log.', hanging[0].name),
 			),
 		);
 	} else if (hanging[0] && isLost) {

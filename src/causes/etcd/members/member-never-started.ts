@@ -56,8 +56,8 @@ export default cause({
 				setFlags: joinFlags({ name: file?.memberName ?? 'NAME', peerUrls }, others),
 			});
 			const fix = isCrashing
-				? [diagnoseMembers(t('Find out why the new member ends at each start.'), [member]), starting]
-				: [starting, ...(isRemote ? [diagnoseMembers(t('If it ends at its start, find out why.'), [member])] : [])];
+				? [diagnoseMembers(t('Find out why the new member exits at each start.'), [member]), starting]
+				: [starting, ...(isRemote ? [diagnoseMembers(t('If it exits at startup, find out why.'), [member])] : [])];
 			const voters = respondingVoters(facts);
 			const text = t('Only if the new member is not wanted, remove it instead.');
 			const removal = manual(text, {
@@ -69,12 +69,12 @@ export default cause({
 			yield {
 				variant: {
 					id: 'etcd/member-never-started',
-					title: isCrashing ? t('New member ends at each start') : t('New member has not joined'),
+					title: isCrashing ? t('New member exits at each start') : t('New member has not joined'),
 				},
 				because: mistake
 					? t('the new member {0} cannot join: {1}', file.memberName ?? peerUrls.join(','), mistake)
 					: isCrashing
-						? t('the new member {0} ends at each start, and has never joined', peerUrls.join(','))
+						? t('the new member {0} exits at each start, and has never joined', peerUrls.join(','))
 						: t('the new member {0} has never joined', peerUrls.join(',')),
 				evidence: [
 					...crashes.map(({ message }) => message),
@@ -110,7 +110,7 @@ function findJoinMistake({ flags }: ComponentSpec, members: readonly Member[]): 
 	const names = new Set(list.split(',').flatMap(entry => (entry.includes('=') ? [entry.split('=')[0]] : [])));
 	return names.size === 0 || names.size === members.length || /[${}<>]/.test(list)
 		? undefined
-		: t('the cluster has {0} members, but its --initial-cluster has {1}', members.length, names.size);
+		: t('the cluster has {0} {0|member|members}, but its --initial-cluster has {1}', members.length, names.size);
 }
 
 /** A formerly single member has every acknowledged write. With more members, another one can have later writes. */

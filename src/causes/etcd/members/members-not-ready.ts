@@ -28,7 +28,7 @@ type Known = MemberFacts & Pick<Facts, 'peerConnections'>;
  */
 export default cause({
 	id: 'etcd/members-not-ready',
-	title: 'Members wait for quorum',
+	title: 'Members are waiting for quorum',
 	needs: ['statuses', 'peerConnections', 'now'],
 	uses: ['memberLists', 'versions'],
 	explains: outageSymptoms,
@@ -43,7 +43,7 @@ export default cause({
 			because,
 			evidence: [
 				t(
-					'{0}: the client port accepts connections, but does not respond. etcd behaves so from its start until it has quorum.',
+					'{0}: the client port accepts connections, but is not responding. etcd does this after a start, until it has quorum.',
 					nameAll(found.waiting),
 				),
 				...describePeerPorts(facts.peerConnections),
@@ -94,14 +94,14 @@ function explainReason(found: Waiting, facts: Known): Explained {
 			);
 		case 'other-program':
 			return correct(
-				t('another program than etcd responds at the peer URL of {0}', wrong),
+				t('a program other than etcd responds at the peer URL of {0}', wrong),
 				t(
 					'Make the peer URL lead to the address in --listen-peer-urls: correct that flag, or the proxy in front of it.',
 				),
 			);
 		case 'not-listening':
 			return correct(
-				t('the members wait for quorum, and the peer port of {0} refuses connections', wrong),
+				t('the members are waiting for quorum, and the peer port of {0} refuses connections', wrong),
 				t(
 					'If etcd listens for peers only on localhost, which is its default, put the address of its peer URL into --listen-peer-urls. If it listens at its peer URL, check the firewall instead, and stop here.',
 				),
@@ -135,13 +135,13 @@ function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply
 	const members = absent.map(stepMember);
 	const state = describeNotRunning(absent);
 	const warning = t(
-		'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
+		'Do not restore a snapshot yet. Do not start any member with an empty data directory: its vote can lose acknowledged writes.',
 	);
 	return {
 		because:
 			waiting.length === 1
-				? t('{0}, and {1} waits for quorum', state, nameAll(waiting))
-				: t('{0}, and {1} wait for quorum', state, nameAll(waiting)),
+				? t('{0}, and {1} is waiting for quorum', state, nameAll(waiting))
+				: t('{0}, and {1} are waiting for quorum', state, nameAll(waiting)),
 		action: [
 			...(isUnresolved(absent) ? [findWhetherRuns(absent)] : [findWhyDown(members, isStopped(absent))]),
 			...(isNew
@@ -162,10 +162,10 @@ function explainUnreached({ waiting, listed }: Waiting, isMoved: boolean, facts:
 	const path = from && target && { from, to: stepMember(target), peerUrl: target.endpoint };
 	const text = usesPeerTls(facts)
 		? t(
-				'Read why {0} has no connection to its peers. "rejected connection" means a wrong peer certificate or CA.',
+				'Find out why {0} cannot connect to its peers. "rejected connection" means a wrong peer certificate or CA.',
 				from?.name ?? '',
 			)
-		: t('Read why {0} has no connection to its peers.', from?.name ?? '');
+		: t('Find out why {0} cannot connect to its peers.', from?.name ?? '');
 	const warning = warnOfRecovery();
 	const moved = t(
 		'If the addresses of the hosts have changed, give them their former ones again, unless another machine has one: the member list cannot be changed without quorum. Then change one peer URL at a time.',
@@ -177,7 +177,7 @@ function explainUnreached({ waiting, listed }: Waiting, isMoved: boolean, facts:
 			)
 		: waiting.length === 1
 			? t('{0} has started, but has not joined the cluster', nameAll(waiting))
-			: t('{0} have started, but serve no client, as if they waited for quorum', nameAll(waiting));
+			: t('{0} have started, but are not serving clients, and seem to be waiting for quorum', nameAll(waiting));
 	return {
 		because: withUnresolved(because, peers, facts),
 		action: [

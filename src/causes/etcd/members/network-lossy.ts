@@ -15,7 +15,7 @@ const fewestDelays = 2;
 /** Packets to some members are lost, but not to all. So the fault is near their hosts, and also affects their peers. */
 export default manualCause({
 	id: 'etcd/network-lossy',
-	title: 'Network of a member loses packets',
+	title: 'Network is losing packets',
 	needs: ['pauses', 'statuses', 'linearizableReads'],
 	uses: ['memberLists'],
 	explains: ['etcd/packets-lost', ...delaySymptoms, ...outageSymptoms],
@@ -32,7 +32,8 @@ export default manualCause({
 			const others = answersOf(facts.pauses).filter(reply => !lossy.includes(reply));
 			const names = namesOf(lossy.map(nameOf));
 			yield {
-				because: t('the network of {0} loses packets or is congested', names),
+				about: names,
+				because: t('the network of {0} is losing packets or is congested', names),
 				evidence: [t('The network delayed requests from here to {0}, but not to all other members.', names)],
 				action: [checkNetwork([...lossy, ...others], facts)],
 				impact: impactOf(lossy, facts, findings),

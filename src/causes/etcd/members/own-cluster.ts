@@ -78,6 +78,7 @@ export default cause({
 				? t('{0} has started a cluster of its own', name)
 				: t('{0} has started a new, empty cluster', name);
 			yield {
+				about: name,
 				because: clusterId === judged ? started : t('{0} belongs to another cluster', name),
 				evidence: [
 					clusterId === judged

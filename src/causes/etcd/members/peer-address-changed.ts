@@ -45,8 +45,9 @@ export default cause({
 			if (because) {
 				const seen = failedReplies([peer]).map(({ silence }) => t('{0}: {1}', peer.endpoint, silence.message));
 				yield {
+					about: name,
 					because,
-					evidence: [...seen, t('{0} itself runs and responds to clients.', name)],
+					evidence: [...seen, t('{0} itself is running and responds to clients.', name)],
 					action: repair(peer, facts),
 					mayBeSetting: isAdvertised(peer, facts) ? { members: [peer], errors: ['--listen-peer-urls'] } : undefined,
 					impact: 'redundancy',
@@ -84,7 +85,7 @@ function silenceInWords(peer: Peer, { peerConnections }: PeerFacts): string | un
 		return undefined;
 	}
 	return isPortClosed(peer)
-		? t('nothing listens at the peer URL that the member list has for {0}', nameOf(peer))
+		? t('nothing is listening on the peer URL that the member list has for {0}', nameOf(peer))
 		: t('the peer port of {0} is not reachable', nameOf(peer));
 }
 
@@ -124,7 +125,7 @@ function updateUrl(
 ): Step[] {
 	const others = respondingVoters(facts).filter(({ id }) => id !== member.id);
 	const variable = { variable: 'PEER_URL' };
-	const text = t('Put the current peer URL of {0} into the member list.', member.name);
+	const text = t('Update the peer URL of {0} in the member list.', member.name);
 	const flag = known === undefined ? { ...variable, before: '--peer-urls=' } : `--peer-urls=${known}`;
 	const update: Step = {
 		kind: 'plan',

@@ -77,6 +77,7 @@ export default cause({
 				...(fault === 'trust' && {
 					variant: { id: 'etcd/peer-certificate', title: t('Member does not trust the CA of its peers') },
 				}),
+				about: namesOf(replies.map(nameOf)),
 				because,
 				evidence: alike.map(({ reply, handshake }) =>
 					t('TLS handshake with {0}: {1}', reply.endpoint, describeHandshake(fault, handshake)),

@@ -80,7 +80,7 @@ export default manualCause({
 		const impact = isLost ? (hasEnough ? 'outage' : 'redundancy') : decideImpact(pairs, links, explains, facts);
 		yield {
 			...(impact === 'writes' && { effect: t('Writes can fail') }),
-			...(!isCut && { variant: { id: 'etcd/peer-link-broken', title: t('Connections between members fail') } }),
+			...(!isCut && { variant: { id: 'etcd/peer-link-broken', title: t('Connections between members are failing') } }),
 			because: absent === undefined ? fault : t('{0}, and {1}', fault, absent),
 			evidence: [...describeQuorum(links), ...describeSigns(pairs, links), ...peerEvidence(apart.map(listedAs), facts)],
 			action: listSteps(pairs, links, path, facts).map((step, index) =>

@@ -19,7 +19,7 @@ import { hostOf } from '../../../etcd/steps/steps.ts';
  */
 export default manualCause({
 	id: 'etcd/peer-names',
-	title: 'Host names of the peers do not resolve',
+	title: 'Peer host names do not resolve',
 	needs: ['peerConnections', 'statuses'],
 	uses: linkFacts,
 	explains: outageSymptoms,

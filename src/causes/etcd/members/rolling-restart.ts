@@ -17,7 +17,7 @@ const maxPauseMs = 120_000;
  */
 export default cause({
 	id: 'etcd/rolling-restart',
-	title: 'Members restart one after another',
+	title: 'Members are restarting one after another',
 	needs: ['presence'],
 	uses: historyFacts,
 	explains: outageSymptoms,
@@ -41,7 +41,9 @@ export default cause({
 			);
 			yield {
 				because: t('{0} has just stopped, as in a rolling restart', name),
-				evidence: [t('Restarted shortly before, and back: {0}.', namesOf(before.map(each => nameOf(each.member))))],
+				evidence: [
+					t('Restarted just before, and already back: {0}.', namesOf(before.map(each => nameOf(each.member)))),
+				],
 				action: [{ kind: 'wait', text, members: [stepMember(member)] }],
 				impact: 'redundancy',
 				anchor: etcdFlagAnchor(['data-dir'], member),

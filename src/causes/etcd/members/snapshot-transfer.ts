@@ -41,6 +41,7 @@ export default cause({
 			const isFault = course !== 'runs' || losesLarge;
 			yield {
 				...(isFault && { variant: { id: 'etcd/snapshot-transfer', title: t('Member cannot catch up') } }),
+				about: to.name,
 				...(course === 'fails' || losesLarge
 					? explainFailing(transfer, losesLarge, facts)
 					: course === 'repeats'
@@ -77,7 +78,7 @@ function explainRunning({ from, to, sizeBytes, bytesPerSecond }: Transfer): Expl
 			...(bytesPerSecond
 				? [
 						t(
-							'The host of {0} sends {1}/s more than etcd has counted.',
+							'The host of {0} is sending {1}/s that the etcd metrics do not count, as it does during a snapshot transfer.',
 							from.name,
 							formatBytes(Math.round(bytesPerSecond)),
 						),
@@ -129,7 +130,11 @@ function explainRepeating({ from, to, sizeBytes, successes }: Transfer): Explain
 		path.to.name,
 	);
 	return {
-		because: t('{0} has received {1} snapshots, and needs another one after each', path.to.name, successes),
+		because: t(
+			'{0} has received {1} {1|snapshot|snapshots}, and needs another one after each',
+			path.to.name,
+			successes,
+		),
 		evidence: [
 			t('During a transfer of {0}, clients write more entries than {1} keeps.', formatBytes(sizeBytes), from.name),
 		],

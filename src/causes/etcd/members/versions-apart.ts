@@ -22,6 +22,7 @@ export default manualCause({
 		const [odd, usual] = [groups[0], groups.at(-1)];
 		if (skew && odd && usual && odd !== usual) {
 			yield {
+				about: odd.names,
 				because: t('{0} runs etcd {1}, and most other members {2}', odd.names, odd.text, usual.text),
 				evidence: [t('Members more than one minor version apart reject each other.')],
 				action: [

@@ -11,7 +11,7 @@ const working = ['reads', 'events', 'writes', 'requests', 'signIns', 'expiries']
 /** A member has become slow under a load that a larger machine would handle. */
 export default manualCause({
 	id: 'etcd/client-busy',
-	title: 'A member is too slow for the load of its clients',
+	title: 'Member cannot keep up with the client load',
 	needs: ['metrics'],
 	uses: ['apiServerMetrics'],
 	explains: loadEffects,

@@ -120,7 +120,7 @@ export function explainLoad(
 /** A client leaks or repeats what it should not, or sends so much that a member suffers. */
 export default manualCause({
 	id: 'etcd/client-overload',
-	title: 'A client overloads etcd',
+	title: 'Client is overloading etcd',
 	needs: ['metrics'],
 	uses: ['apiServerMetrics', 'statuses'],
 	explains: [...new Set<CheckId>(['etcd/client-load', ...loadEffects, ...harms, ...Object.values(whileQueued).flat()])],

@@ -13,7 +13,7 @@ import { answersOf } from '../../../model/reply.ts';
 /** All members run, but the leader is too slow for its heartbeats. Requests fail during each election. */
 export default manualCause({
 	id: 'etcd/leader-unstable',
-	title: 'Leader changes repeatedly',
+	title: 'Leader keeps changing',
 	needs: ['statuses'],
 	uses: [...historyFacts, 'statusesLater'],
 	explains: outageSymptoms,
@@ -28,7 +28,7 @@ export default manualCause({
 			seen.every(({ check }) => check === 'etcd/leader-changes') && (hasKeptLeader(metrics) || followRestarts(facts));
 		if (seen.length > 0 && !isOver && !statuses.some(isDown)) {
 			yield {
-				because: t('the members elect a new leader repeatedly'),
+				because: t('the members keep electing a new leader'),
 				evidence: seen.map(({ message }) => message),
 				action: [
 					manual(

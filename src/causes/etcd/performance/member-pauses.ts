@@ -23,7 +23,7 @@ const electionMs = 1000;
  */
 export default cause({
 	id: 'etcd/member-pauses',
-	title: 'Process of a member does not run at times',
+	title: 'etcd process keeps pausing',
 	needs: ['pauses', 'statuses'],
 	uses: ['metrics'],
 	explains: [sign, ...slowDiskSymptoms, ...delaySymptoms, ...outageSymptoms],
@@ -45,6 +45,7 @@ export default cause({
 		const longestMs = Math.max(...members.map(each => each.longestMs));
 		const longest = formatDuration(longestMs);
 		yield {
+			about: names,
 			because:
 				members.length === 1
 					? t('the etcd process on {0} is short of CPU or is paused, for up to {1} at a time', names, longest)

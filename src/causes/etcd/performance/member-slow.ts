@@ -34,7 +34,7 @@ const urgentMs = 2000;
  */
 const memberStarved = manualCause({
 	id: 'etcd/member-starved',
-	title: 'Process of a member runs too slowly',
+	title: 'etcd process is running too slowly',
 	needs,
 	uses: ['pauses', 'hosts'],
 	explains,
@@ -52,6 +52,7 @@ const memberStarved = manualCause({
 		if (first) {
 			const names = namesOf(starved.map(nameOf));
 			yield {
+				about: names,
 				because: t('the etcd process on {0} is short of CPU or is paused', names),
 				evidence: [...messagesOf(starved, findings), ...starved.flatMap(each => findCpuShortage(each, facts) ?? [])],
 				action: giveCpu(starved, facts),
@@ -69,7 +70,7 @@ const memberStarved = manualCause({
  */
 const slowNetwork = manualCause({
 	id: 'etcd/slow-network',
-	title: 'Network between members is slow or loses packets',
+	title: 'Network between members is slow or losing packets',
 	needs,
 	uses: ['pauses', 'memberLists'],
 	explains,

@@ -21,7 +21,7 @@ const faults: readonly CheckId[] = [
 /** Requests fail in a member, and no other cause shows why. */
 export default cause({
 	id: 'etcd/requests-fail',
-	title: 'Requests of clients fail',
+	title: 'Client requests are failing',
 	needs: ['metrics'],
 	explains: ['etcd/requests-failing', ...faults],
 	isFallback: true,

@@ -97,6 +97,7 @@ export default cause({
 				isFallback: isWeak,
 				// A process that waits for a CPU also measures some syncs as slow.
 				...(isWeak && { followsFrom: other => other.proposed.leadsTo?.includes('etcd/member-starved') === true }),
+				about: namesOf(group.map(({ reply }) => nameOf(reply))),
 				because: becauseOf(first, group, isLeader, outlier.includes(first)),
 				evidence: [
 					...group.map(({ sign }) => sign.message),
@@ -181,20 +182,20 @@ function becauseOf({ grade, reply }: Disk, group: readonly Disk[], isLeader: boo
 	switch (grade) {
 		case 'hangs':
 			return isOne
-				? t('the disk of {0} has finished no write in {1}', names, window)
-				: t('the disks of {0} have finished no write in {1}', names, window);
+				? t('the disk of {0} has not completed a write in {1}', names, window)
+				: t('the disks of {0} have not completed a write in {1}', names, window);
 		case 'stalls':
 			return isOne
 				? t('the disk of {0} stalls for more than {1} at a time', names, time)
 				: t('the disks of {0} stall for more than {1} at a time', names, time);
 		case 'writes':
 			return isOne
-				? t('the disk of {0} takes {1} for each write', names, time)
-				: t('the disks of {0} take {1} for each write', names, time);
+				? t('the disk of {0} takes {1} per write', names, time)
+				: t('the disks of {0} take {1} per write', names, time);
 		case 'commits':
 			return isOne
-				? t('the disk of {0} takes {1} for each commit of the database', names, time)
-				: t('the disks of {0} take {1} for each commit of the database', names, time);
+				? t('the disk of {0} takes {1} per database commit', names, time)
+				: t('the disks of {0} take {1} per database commit', names, time);
 		case 'slow':
 			if (!isAlone) {
 				return isOne ? t('the disk of {0} is slow', names) : t('the disks of {0} are slow', names);
@@ -214,9 +215,9 @@ function repair({ grade }: Disk, group: readonly Disk[], { statuses }: DiskFacts
 		const replies = group.map(({ reply }) => reply);
 		return { ...onHostOf(replies, text, ['dmesg', '--level=err,warn', '--ctime']), members, effect: 'restores' };
 	}
-	const text = t('Check which other processes use the disk (`iostat -x 1`), and move etcd to an SSD of its own.');
+	const text = t('Check which other processes use the disk (`iostat -x 1`), and move etcd to a dedicated SSD.');
 	const isSilent = statuses.some(each => isDown(each) && members.some(({ endpoint }) => endpoint === each.endpoint));
-	const lead = t('Check which other processes use the disk, and move etcd to an SSD of its own.');
+	const lead = t('Check which other processes use the disk, and move etcd to a dedicated SSD.');
 	const step = manual(text, { intent: { to: 'use-shell', lead } });
 	return isSilent && grade !== 'slow' ? { ...step, members, effect: 'restores' } : step;
 }

@@ -9,7 +9,7 @@ import { findClient } from '../../../etcd/steps/client-steps.ts';
 /** A client reads its watch events too slowly, so etcd must keep them. */
 export default manualCause({
 	id: 'etcd/watcher-behind',
-	title: 'A client does not keep up with its watches',
+	title: 'Client is not keeping up with its watches',
 	needs: ['metrics'],
 	explains: ['etcd/slow-watchers'],
 	isFallback: true,

@@ -13,7 +13,7 @@ import { starvedCauses } from './client-overload.ts';
 /** The number of watchers only grows: a client opens watches and never closes them. */
 export default manualCause({
 	id: 'etcd/watches-not-closed',
-	title: 'A client does not close its watches',
+	title: 'Client is not closing its watches',
 	needs: ['metrics'],
 	uses: ['apiServerMetrics'],
 	explains: [
@@ -35,7 +35,7 @@ export default manualCause({
 				const memory = sampleValue(samples, 'process_resident_memory_bytes');
 				const watchers = sampleValue(samples, 'etcd_debugging_mvcc_watcher_total') ?? 0;
 				yield {
-					because: t('{0} has {1} watchers, which a client does not close', nameOf(reply), watchers),
+					because: t('{0} has {1} {1|watcher|watchers}, which a client does not close', nameOf(reply), watchers),
 					evidence: [
 						found.message,
 						...(streams === undefined || memory === undefined

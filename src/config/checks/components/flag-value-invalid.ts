@@ -1,8 +1,11 @@
+import { automaticIfOnly } from '../../analysis/automatic-fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
 import { fieldsOf, problemAt, scalarOf } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
 import type { Problem } from '../../../model/finding.ts';
+import type { Fix } from '../../../model/fix.ts';
+import { convertToDuration } from '../../schema/etcd/etcd-units.ts';
 import { componentKinds, componentsOf, minorVersionOf, type Component } from '../../schema/components.ts';
 import {
 	emptyProblem,
@@ -51,7 +54,8 @@ export default configCheck({
 					resourceProblem(setting.flag, text) ??
 					(isField && /^0s?$/.test(text) ? undefined : rangeProblem(flag, text, minor));
 				if (message !== undefined) {
-					yield problemAt(site, message, isUnvalidated(setting.flag, minor) ? { severity: 'warning' } : {});
+					const fix = fixDuration(component, setting, text);
+					yield problemAt(site, message, { fix, ...(isUnvalidated(setting.flag, minor) && { severity: 'warning' }) });
 				} else {
 					yield* unknownItems(component, setting, text);
 				}
@@ -59,6 +63,12 @@ export default configCheck({
 		}
 	},
 });
+
+function fixDuration(component: Component, setting: Setting, text: string): Fix | undefined {
+	const isDuration = !setting.isField && kubernetesFlag(component.name, setting.flag)?.type === 'duration';
+	const meant = isDuration && typeProblem('duration', text) !== undefined ? convertToDuration(text) : undefined;
+	return meant && automaticIfOnly(meant.isExact, flagFix(meant.title, component, setting, setting.flag, meant.value));
+}
 
 /** Marks each entry of a map such as `evictionHard` in its own line. */
 function* judgeEntries({ flag, site }: Setting): Generator<Problem> {

@@ -21,8 +21,9 @@ export default configCheck({
 				yield problemAt(site, t('"{0}" is not a valid URL.', site.text));
 			} else if (!url || url.scheme === '') {
 				const whole = `${scheme}://${site.text}`;
+				const remedy = t('Write the scheme, the host and the client port, for example {0}://10.0.0.1:2379.', scheme);
 				const fix = parseUrl(whole)?.host ? setFix(t('Use "{0}"', whole), site, whole) : undefined;
-				yield problemAt(site, t('An endpoint must start with "{0}://".', scheme), { fix });
+				yield problemAt(site, t('An endpoint must start with "{0}://".', scheme), { fix, remedy });
 			} else if (isSecure && url.scheme !== 'https') {
 				const secure = site.text.replace(/^[a-z]+:/i, 'https:');
 				yield problemAt(site, t('If certificates are set, endpoints must use https://.'), {

@@ -1,7 +1,8 @@
 import { configCheck } from '../../analysis/config-check.ts';
-import { problemAt, textsAt } from '../../analysis/config-tree.ts';
+import { fieldAt, problemAt, scalarOf, setFix, textsAt, type Site } from '../../analysis/config-tree.ts';
 import { contains, parseAddress, parseSubnet } from '../../../base/formats/ip.ts';
 import { t } from '../../../base/localize.ts';
+import type { Fix } from '../../../model/fix.ts';
 
 const loopbacks = [parseSubnet('127.0.0.0/8'), parseSubnet('::1/128')];
 
@@ -20,7 +21,7 @@ export default configCheck({
 		)) {
 			const address = parseAddress(site.text);
 			if (!address) {
-				yield problemAt(site, t('"{0}" is not an IP address.', site.text));
+				yield problemAt(site, t('"{0}" is not an IP address.', site.text), { fix: dropPort(root, site, site.text) });
 			} else if (loopbacks.some(loopback => loopback && contains(loopback, address))) {
 				// kubeadm uses another address of that interface instead, or stops if there is none.
 				yield problemAt(
@@ -31,3 +32,11 @@ export default configCheck({
 		}
 	},
 });
+
+/** Only if `bindPort` already has that port, so that the fix loses nothing. */
+function dropPort(root: Site, site: Site, text: string): Fix | undefined {
+	const [, ipv4, ipv6, port] = /^(?:([\d.]+)|\[([\da-f:]+)\]):(\d+)$/i.exec(text) ?? [];
+	const address = ipv4 ?? ipv6 ?? '';
+	const bindPort = scalarOf(fieldAt(root, ...site.path.slice(0, -1), 'bindPort'))?.text ?? '6443';
+	return port === bindPort && parseAddress(address) ? setFix(t('Use "{0}"', address), site, address) : undefined;
+}

@@ -13,7 +13,7 @@ import type { FieldShape, FieldShapes } from '../../schema/field-shape.ts';
 /** containerd ignores a key that is misspelled or in the wrong table, and uses the default. Version 3 moved most keys of the CRI. */
 export default configCheck({
 	id: 'config/containerd-key-unknown',
-	title: 'Unknown key in the configuration of containerd',
+	title: 'Unknown key in the containerd configuration',
 	remedy: 'Correct the name, or move the key to its table. `containerd config dump` prints the settings in effect.',
 	// Not an error: the file does not name its release, and each release adds keys.
 	severity: 'warning',

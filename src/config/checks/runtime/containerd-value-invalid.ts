@@ -23,7 +23,7 @@ import type { FieldShape } from '../../schema/field-shape.ts';
 /** With such a value, containerd does not start or starts no pod. It ignores a `hosts.toml` with one, and only logs that. */
 export default configCheck({
 	id: 'config/containerd-value-invalid',
-	title: 'Value in the configuration of containerd is invalid',
+	title: 'Invalid value in the containerd configuration',
 	remedy: 'Correct the value. Restart containerd after a change of config.toml; hosts.toml needs no restart.',
 	severity: 'error',
 	kinds: ['containerd', 'containerd/hosts'],

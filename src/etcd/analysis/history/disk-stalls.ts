@@ -90,7 +90,7 @@ export function describeStalls(
 		return t('{0}: one sync took longer than {1} {2}.', name, longest, windowWords(reply.answer.windowMs));
 	}
 	const total = t(
-		'{0}: {1} syncs took longer than {2} {3}, together more than {4}.',
+		'{0}: {1} {1|sync|syncs} took longer than {2} {3}, together more than {4}.',
 		name,
 		sinceStart,
 		limit,

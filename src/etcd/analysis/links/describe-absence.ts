@@ -19,22 +19,23 @@ export function isHanging(down: readonly FailedReply[]): boolean {
 }
 
 export function titleDown(down: readonly FailedReply[]): string {
+	const names = namesOf(down.map(nameOf));
 	if (isStopped(down)) {
-		return down.length === 1 ? t('Member is not running') : t('Members are not running');
+		return down.length === 1 ? t('Member {0} is not running', names) : t('Members {0} are not running', names);
 	}
-	return down.length === 1 ? t('Member does not respond') : t('Members do not respond');
+	return down.length === 1 ? t('Member {0} is not responding', names) : t('Members {0} are not responding', names);
 }
 
 export function describeAllDown(down: readonly FailedReply[], storedVoters: number, areAll: boolean): string {
 	if (storedVoters === down.length) {
-		return t('quorum is lost: none of the {0} voters responds', storedVoters);
+		return t('quorum is lost: none of the {0} voters is responding', storedVoters);
 	}
 	return isStopped(down)
 		? t('etcd is not running at any of the {0} endpoints', down.length)
 		: isHanging(down)
 			? areAll
-				? t('all {0} members accept connections, but do not respond', down.length)
-				: t('the {0} queried endpoints accept connections, but do not respond', down.length)
+				? t('all {0} members accept connections, but are not responding', down.length)
+				: t('the {0} queried endpoints accept connections, but are not responding', down.length)
 			: t('none of the {0} endpoints is reachable', down.length);
 }
 
@@ -59,13 +60,13 @@ export function describeNotRunning(down: readonly FailedReply[]): string {
 	if (isStopped(down)) {
 		return down.length === 1 ? t('{0} is not running', names) : t('{0} are not running', names);
 	}
-	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
+	return down.length === 1 ? t('{0} is not responding', names) : t('{0} are not responding', names);
 }
 
 /** Without a member list, it is not known whether these members hang or wait. */
 export function describeUnlisted(hanging: readonly FailedReply[], { peerConnections = [] }: PeerFacts): string[] {
 	const behavior = t(
-		'etcd accepts connections without a response from its start until it has quorum, and if it is frozen.',
+		'etcd accepts connections without responding while it waits for quorum after a start, or if it is frozen.',
 	);
 	return hanging.length > 0 ? [behavior, ...describePeerPorts(peerConnections)] : [];
 }

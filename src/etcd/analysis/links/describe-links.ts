@@ -25,7 +25,7 @@ function nameIds(ids: readonly string[], { members }: Links): string {
 export function describeFault(pairs: Pairs, links: Links): string {
 	const losing = findLosingLarge(pairs, links);
 	if (losing.length > 0) {
-		return t('the network of {0} loses large packets, while small ones pass', nameAll(losing));
+		return t('the network of {0} is losing large packets, while small ones pass', nameAll(losing));
 	}
 	const isCut = pairs.some(({ kind }) => kind === 'cut');
 	const isBlocked = pairs.some(pair => pair.links.some(({ smallRequests }) => smallRequests === 'fails'));
@@ -84,8 +84,8 @@ function describeFailing(pairs: Pairs, links: Links): string {
 	}
 	const [left, right] = (pairs.length > 1 && findSides(pairs)) || [];
 	return left && right
-		? t('the connections of {0} to {1} break repeatedly, although small messages pass', nameAll(left), nameAll(right))
-		: t('the connections between {0} break repeatedly, although small messages pass', nameAll(listEnds(pairs)));
+		? t('the connections from {0} to {1} keep breaking, although small messages pass', nameAll(left), nameAll(right))
+		: t('the connections between {0} keep breaking, although small messages pass', nameAll(listEnds(pairs)));
 }
 
 function describeCut(pairs: Pairs, links: Links): string {
@@ -105,7 +105,7 @@ function describeCut(pairs: Pairs, links: Links): string {
 	}
 	return left && right
 		? t('{0} cannot connect to {1}', nameAll(left), nameAll(right))
-		: t('{0} pairs of members cannot connect to each other', pairs.length);
+		: t('{0} {0|pair|pairs} of members cannot connect to each other', pairs.length);
 }
 
 function isOpenButSilent(pairs: Pairs): boolean {
@@ -127,12 +127,12 @@ export function describeQuorum(links: Links): string[] {
 	const needed = quorumOf(listVoters(links.members).length);
 	if (!able) {
 		return groups.length > 1
-			? [t('No group has quorum, which needs {0} voters that are connected.', needed)]
+			? [t('No group has quorum, which needs {0} connected {0|voter|voters}.', needed)]
 			: [t('No voter is connected to enough others for a quorum of {0}.', needed)];
 	}
 	const others = links.running.filter(member => !able.members.includes(member));
 	return others.length > 0
-		? [t('The group of {0} has quorum. Requests to {1} fail.', allNamesOf(listNames(able.members)), nameAll(others))]
+		? [t('{0} can still form a quorum. Requests to {1} fail.', allNamesOf(listNames(able.members)), nameAll(others))]
 		: [];
 }
 

@@ -35,7 +35,7 @@ export function findCpuShortage(member: From, facts: Partial<Facts>): string | u
 	const isOften = delays.length >= Math.max(limits.delays, 3 * (pauses?.networkDelays ?? 0));
 	return pauses && isOften && totalMs >= limits.delayedShare * pauses.watchedMs
 		? t(
-				'{0} was late with {1} requests that need no disk and no peer, for {2} in all.',
+				'{0} was late with {1} {1|request that needs|requests that need} no disk and no peer, for {2} in all.',
 				nameOf(member),
 				delays.length,
 				formatDuration(totalMs),

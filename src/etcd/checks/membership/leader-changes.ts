@@ -70,7 +70,7 @@ export default check({
 					most.perSpan === most.changes
 						? t('{0} saw {1} leader changes {2}.', most.label, most.changes, most.span)
 						: t(
-								'{0} saw {1} leader changes {2}, on average {3} in {4} minutes.',
+								'{0} saw {1} leader changes {2}, on average {3} in {4} {4|minute|minutes}.',
 								most.label,
 								most.changes,
 								most.span,

@@ -11,7 +11,7 @@ import { historyFacts, readHistories } from '../../analysis/history/member-histo
  */
 export default check({
 	id: 'etcd/member-crash-loop',
-	title: 'Member crashes repeatedly',
+	title: 'Member keeps crashing',
 	remedy:
 		'Read the log of its previous run, and look for an out-of-memory kill or a failed liveness probe. Do not restart other members meanwhile.',
 	severity: 'error',
@@ -26,9 +26,9 @@ export default check({
 				yield {
 					message:
 						lastStart === undefined
-							? t('{0} has dropped out {1} times.', labelOf(member), ends)
+							? t('{0} has dropped out {1} {1|time|times}.', labelOf(member), ends)
 							: t(
-									'{0} has dropped out {1} times; it last started {2} ago.',
+									'{0} has dropped out {1} {1|time|times}; it last started {2} ago.',
 									labelOf(member),
 									ends,
 									formatRoughly(at - lastStart),

@@ -20,7 +20,7 @@ export default check({
 			if (state === 'restarted') {
 				yield {
 					message: t(
-						'{0} has restarted {1} times; it last started {2} ago.',
+						'{0} has restarted {1} {1|time|times}; it last started {2} ago.',
 						labelOf(member),
 						ends,
 						formatRoughly(at - lastStart),
@@ -35,7 +35,7 @@ export default check({
 			const [name, subject] = [labelOf(member), subjectOf(member)];
 			yield outages > 1
 				? {
-						message: t('{0} stopped responding {1} times during the diagnosis.', name, outages),
+						message: t('{0} stopped responding {1} {1|time|times} during the diagnosis.', name, outages),
 						remedy: t('Check the network path to it, and whether its host is short of CPU or memory.'),
 						severity: 'warning',
 						subject,

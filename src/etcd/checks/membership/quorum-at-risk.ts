@@ -34,12 +34,17 @@ export default check({
 			yield {
 				message: voters.some(({ state }) => state === 'not-asked')
 					? t(
-							'One more failure loses quorum: at most {0} of {1} voters can vote, {2} are required.',
+							'One more failure loses quorum: at most {0} of {1} {1|voter|voters} can vote, {2} {2|is|are} required.',
 							possible,
 							count,
 							quorum,
 						)
-					: t('One more failure loses quorum: {0} of {1} voters are healthy, {2} are required.', alive, count, quorum),
+					: t(
+							'One more failure loses quorum: {0} of {1} {1|voter|voters} {0|is|are} healthy, {2} {2|is|are} required.',
+							alive,
+							count,
+							quorum,
+						),
 				subject: { kind: 'cluster' },
 				anchor: etcdFlagAnchor(['initial-cluster']),
 			};

@@ -33,7 +33,10 @@ export default check({
 			if (isCutOffFromMajority(failedReplies(reads), voters, facts.hosts)) {
 				yield {
 					...found,
-					message: t('This host has no route to a majority of the {0} voters. They may still have quorum.', count),
+					message: t(
+						'This host has no route to a majority of the {0} {0|voter|voters}. They may still have quorum.',
+						count,
+					),
 					remedy: t('Restore the network of this host, or diagnose from another member. Do not restore a snapshot.'),
 				};
 				return;
@@ -41,8 +44,18 @@ export default check({
 			yield {
 				...found,
 				message: voters.some(({ state }) => state === 'not-asked')
-					? t('Quorum is lost: at most {0} of {1} voters can vote, {2} are required.', possible, count, quorum)
-					: t('Quorum is lost: {0} of {1} voters respond, {2} are required.', alive, count, quorum),
+					? t(
+							'Quorum is lost: at most {0} of {1} {1|voter|voters} can vote, {2} {2|is|are} required.',
+							possible,
+							count,
+							quorum,
+						)
+					: t(
+							'Quorum is lost: {0} of {1} {1|voter|voters} {0|responds|respond}, {2} {2|is|are} required.',
+							alive,
+							count,
+							quorum,
+						),
 			};
 			return;
 		}
@@ -53,7 +66,7 @@ export default check({
 			yield {
 				...found,
 				message: t(
-					'Quorum is lost: {0} of {1} voters respond, but {2} of them have no leader.',
+					'Quorum is lost: {0} of {1} {1|voter|voters} {0|responds|respond}, but {2} of them {2|has|have} no leader.',
 					alive,
 					count,
 					leaderless,

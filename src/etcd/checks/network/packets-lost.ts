@@ -45,10 +45,13 @@ export default check({
 			}
 			const values = [labelOf(reply), networkDelays, windowWords(watchedMs)];
 			yield hasCleanPath(pauses)
-				? { message: t('The network delayed {1} requests to {0} {2}.', ...values), subject: subjectOf(reply) }
+				? {
+						message: t('The network delayed {1} {1|request|requests} to {0} {2}.', ...values),
+						subject: subjectOf(reply),
+					}
 				: {
 						message: t(
-							'The network delayed {1} requests to {0} {2}. It can be the network of this machine.',
+							'The network delayed {1} {1|request|requests} to {0} {2}. It can be the network of this machine.',
 							...values,
 						),
 						severity: 'info',

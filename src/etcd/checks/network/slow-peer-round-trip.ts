@@ -146,7 +146,7 @@ function* judge(
 	if (isSlow && p99 && !latency) {
 		yield {
 			message: t(
-				'{0}: all round trips to {1} are slow, the slowest {4} ({2} measurements {3}).',
+				'{0}: all round trips to {1} are slow, the slowest {4} ({2} {2|measurement|measurements} {3}).',
 				labelOf(reply),
 				peer,
 				countOf(histogram),
@@ -163,9 +163,9 @@ function* judge(
 		yield {
 			message:
 				heartbeatMs === undefined
-					? t('{0}: p99 round-trip time to {1} is {2} ({3} measurements {4}).', ...times)
+					? t('{0}: p99 round-trip time to {1} is {2} ({3} {3|measurement|measurements} {4}).', ...times)
 					: t(
-							'{0}: p99 round-trip time to {1} is {2} ({3} measurements {4}). The heartbeat interval in the file is {5}.',
+							'{0}: p99 round-trip time to {1} is {2} ({3} {3|measurement|measurements} {4}). The heartbeat interval in the file is {5}.',
 							...times,
 							formatDuration(heartbeatMs),
 						),
@@ -202,7 +202,7 @@ function tooFew(ways: readonly PeerLatency[]): Outcome[] {
 		? [
 				{
 					unknown: t(
-						'{0}: the round-trip time to {1} was measured only {2} times. etcd measures it twice in 30 s, and {3} measurements are required.',
+						'{0}: the round-trip time to {1} was measured only {2} {2|time|times}. etcd measures it twice in 30 s, and {3} {3|measurement|measurements} {3|is|are} required.',
 						labelOf(way.reply),
 						ways.map(({ peer }) => peer).join(', '),
 						most,

@@ -20,7 +20,7 @@ export default check({
 			if (sent + received > 0) {
 				yield {
 					message: t(
-						'{0}: {1} snapshots could not be sent and {2} could not be received {3}.',
+						'{0}: {1} {1|snapshot|snapshots} could not be sent and {2} could not be received {3}.',
 						labelOf(watch.reply),
 						sent,
 						received,

@@ -11,7 +11,7 @@ import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
  */
 export default check({
 	id: 'etcd/process-pauses',
-	title: 'Process of a member pauses',
+	title: 'Member process keeps pausing',
 	remedy: 'Check the CPU limit of etcd, and the load, steal time and swapping of its host (`vmstat 1`).',
 	severity: 'warning',
 	needs: ['pauses'],
@@ -36,7 +36,7 @@ export default check({
 			if (count > 0 && (longestMs >= warnMs || totalMs >= Math.max(warnMs, (watchedMs * warnPercent) / 100))) {
 				yield {
 					message: t(
-						'{0} answered no request for {1} of {2}, up to {3} at a time, while its host accepted connections.',
+						'{0} was unresponsive for {1} out of {2}, up to {3} at a time, while its host accepted connections.',
 						labelOf(reply),
 						...[totalMs, watchedMs, longestMs].map(ms => formatDuration(ms)),
 					),

@@ -31,7 +31,7 @@ export default check({
 			const seen = yield* failuresOf(reply, now);
 			if (seen && seen.failed / seen.seconds > perSecond) {
 				yield {
-					message: t('{0}: {1} proposals failed {2}.', labelOf(reply), seen.failed, seen.span),
+					message: t('{0}: {1} {1|proposal|proposals} failed {2}.', labelOf(reply), seen.failed, seen.span),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval', 'data-dir'], reply),
 				};

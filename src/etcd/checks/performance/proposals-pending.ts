@@ -41,9 +41,13 @@ export default check({
 				yield {
 					message:
 						applied === 0
-							? t('{0}: at least {1} proposals are pending, and none was applied.', labelOf(reply), pending)
+							? t(
+									'{0}: at least {1} {1|proposal|proposals} {1|is|are} pending, and none was applied.',
+									labelOf(reply),
+									pending,
+								)
 							: t(
-									'{0}: at least {1} proposals are pending. At the current rate, applying them takes {2}.',
+									'{0}: at least {1} {1|proposal|proposals} {1|is|are} pending. At the current rate, applying them takes {2}.',
 									labelOf(reply),
 									pending,
 									formatDuration(takesMs),

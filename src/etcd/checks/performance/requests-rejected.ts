@@ -5,7 +5,7 @@ import { check } from '../../../engine/check.ts';
 /** An application cannot work if etcd rejects its requests, although every member is healthy. */
 export default check({
 	id: 'etcd/requests-rejected',
-	title: 'Member rejects the requests of a client',
+	title: 'Member is rejecting client requests',
 	remedy: 'Find the client whose log has this gRPC code, and correct its requests, credentials or permissions.',
 	severity: 'warning',
 	needs: ['metrics'],

@@ -37,7 +37,7 @@ export default check({
 			return;
 		}
 		const tooFew = (member: string, count: number, span: string) =>
-			t('{0}: only {1} requests were applied {2}.', member, count, span);
+			t('{0}: only {1} {1|request|requests} {1|was|were} applied {2}.', member, count, span);
 		for (const latency of yield* latenciesOf({ metrics: others, now }, family, tooFew)) {
 			if (isSlower(latency, warnMs)) {
 				yield problemOf(latency.reply, wordsOf(latency));
@@ -66,17 +66,23 @@ function* judgeCounts(reply: Answered<MetricsWindow>, now: number): Generator<Ou
 	const applied = increaseOf(watch, 'etcd_server_proposals_applied_total');
 	const slow = increaseOf(watch, 'etcd_server_slow_apply_total');
 	if (applied < fewestSamples) {
-		yield { unknown: t('{0}: only {1} requests were applied {2}.', labelOf(reply), applied, span) };
+		yield { unknown: t('{0}: only {1} {1|request|requests} {1|was|were} applied {2}.', labelOf(reply), applied, span) };
 	} else if (slow >= 3 && slow > applied / 100) {
 		yield problemOf(
 			reply,
-			t('{0}: {1} of {2} requests took over 100 ms to apply {3}.', labelOf(reply), slow, applied, span),
+			t('{0}: {1} of {2} {2|request|requests} took over 100 ms to apply {3}.', labelOf(reply), slow, applied, span),
 		);
 	}
 }
 
 function wordsOf({ reply, p99, count, span }: Latency): string {
-	return t('{0}: p99 apply latency is {1} ({2} requests {3}).', labelOf(reply), quantileWords(p99), count, span);
+	return t(
+		'{0}: p99 apply latency is {1} ({2} {2|request|requests} {3}).',
+		labelOf(reply),
+		quantileWords(p99),
+		count,
+		span,
+	);
 }
 
 function problemOf(reply: Answered<MetricsWindow>, message: string): Outcome {

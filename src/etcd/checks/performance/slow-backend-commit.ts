@@ -46,14 +46,14 @@ export default check({
 					message:
 						meanMs >= verySlowMs
 							? t(
-									'{0}: mean backend commit latency is {1} ({2} commits {3}).',
+									'{0}: mean backend commit latency is {1} ({2} {2|commit|commits} {3}).',
 									labelOf(reply),
 									formatDuration(meanMs),
 									count,
 									span,
 								)
 							: t(
-									'{0}: p99 backend commit latency is {1} ({2} commits {3}).',
+									'{0}: p99 backend commit latency is {1} ({2} {2|commit|commits} {3}).',
 									labelOf(reply),
 									quantileWords(p99),
 									count,

@@ -35,7 +35,13 @@ export default check({
 			if (slow > count / 100) {
 				const since = sinceStartWords(newestOf(reply), now);
 				yield {
-					message: t('{0}: {1} of {2} compactions were slow {3}.', labelOf(reply), slow, count, since),
+					message: t(
+						'{0}: {1} of {2} {2|compaction|compactions} {1|was|were} slow {3}.',
+						labelOf(reply),
+						slow,
+						count,
+						since,
+					),
 					severity: rateSlowEvents(reply, family, warnMs),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['auto-compaction-retention'], reply),

@@ -33,13 +33,13 @@ export default check({
 			return;
 		}
 		const tooFew = (member: string, count: number, span: string) =>
-			t('{0}: only {1} requests were answered {2}.', member, count, span);
+			t('{0}: only {1} {1|request|requests} {1|was|were} answered {2}.', member, count, span);
 		for (const latency of yield* latenciesOf({ metrics: telling.map(judgedOf), now }, family, tooFew)) {
 			if (isSlower(latency, warnMs)) {
 				const { reply, p99, count, span } = latency;
 				yield {
 					message: t(
-						'{0}: p99 request latency is {1} ({2} requests {3}).',
+						'{0}: p99 request latency is {1} ({2} {2|request|requests} {3}).',
 						labelOf(reply),
 						quantileWords(p99),
 						count,

@@ -37,7 +37,13 @@ export default check({
 		for (const reply of yield* answered(metrics, 'metrics')) {
 			const since = sinceStartWords(reply.answer.first, now);
 			yield* judgeDurations(reply, 'etcd_snap_db_save_total_duration_seconds', receiveMs, (slow, count) =>
-				t('{0}: {1} of {2} snapshots were slow to receive {3}.', labelOf(reply), slow, count, since),
+				t(
+					'{0}: {1} of {2} {2|snapshot|snapshots} {1|was|were} slow to receive {3}.',
+					labelOf(reply),
+					slow,
+					count,
+					since,
+				),
 			);
 			yield* judgeDurations(reply, 'etcd_snap_fsync_duration_seconds', saveMs, (slow, count) =>
 				t('{0}: {1} of {2} snapshot file fsyncs were slow {3}.', labelOf(reply), slow, count, since),

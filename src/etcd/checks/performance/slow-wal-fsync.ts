@@ -90,7 +90,7 @@ export default check({
 									span,
 								)
 							: t(
-									'{0}: p99 WAL fsync latency is {1} ({2} fsyncs {3}).',
+									'{0}: p99 WAL fsync latency is {1} ({2} {2|fsync|fsyncs} {3}).',
 									labelOf(reply),
 									quantileWords(p99),
 									count,

@@ -10,7 +10,7 @@ const events = 'etcd_debugging_mvcc_pending_events_total';
 /** Watchers that fall behind show outdated data to their clients, and the member keeps the pending events in memory. */
 export default check({
 	id: 'etcd/slow-watchers',
-	title: 'Watchers do not keep up with events',
+	title: 'Watchers are not keeping up with events',
 	remedy: 'Find the slow client. It may lack CPU, have a slow network, or watch far more than it needs.',
 	// Source: etcd's watchable_store.go. A watch of an old revision is behind for a moment, so two samples are used.
 	severity: 'warning',

@@ -40,8 +40,13 @@ export default check({
 				yield {
 					message:
 						grown >= 1
-							? t('{0} has {1} watchers and gets {2} more per second.', labelOf(reply), watchers, Math.round(grown))
-							: t('{0} has {1} watchers.', labelOf(reply), watchers),
+							? t(
+									'{0} has {1} {1|watcher|watchers} and gets {2} more per second.',
+									labelOf(reply),
+									watchers,
+									Math.round(grown),
+								)
+							: t('{0} has {1} {1|watcher|watchers}.', labelOf(reply), watchers),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 				};

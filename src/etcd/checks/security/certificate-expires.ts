@@ -1,10 +1,10 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
-import { formatDuration } from '../../../base/duration.ts';
 import type { Certificate, Facts } from '../../../model/facts.ts';
 import type { Anchor, Outcome, Subject } from '../../../model/finding.ts';
 import { answered, answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import {
 	certificateAge,
 	defaultAgeLimits,
@@ -122,7 +122,7 @@ function describeAge(
 	{ notBefore, notAfter }: Certificate,
 	{ state, leftMs, leftPercent }: CertificateAge,
 ): string {
-	const [date, left] = [notAfter.slice(0, 10), formatDuration(leftMs)];
+	const [date, left] = [notAfter.slice(0, 10), formatRoughly(leftMs)];
 	if (state === 'expired') {
 		return t('{0} expired on {1}.', whose, date);
 	}

@@ -36,7 +36,7 @@ export default check({
 		const most = Math.max(0, ...counts);
 		if (most > warnCount) {
 			yield {
-				message: t('The cluster has {0} keys.', most),
+				message: t('The cluster has {0} {0|key|keys}.', most),
 				severity: most > errorCount ? 'error' : 'warning',
 				subject: { kind: 'cluster' },
 				anchor: etcdFlagAnchor(['quota-backend-bytes']),

@@ -60,8 +60,8 @@ export default check({
 				...found,
 				message:
 					compacted > 0
-						? t('{0} revisions have been written since the last compaction.', history)
-						: t('etcd was never compacted and keeps all {0} revisions.', history),
+						? t('{0} {0|revision|revisions} {0|has|have} been written since the last compaction.', history)
+						: t('etcd was never compacted and keeps all {0} {0|revision|revisions}.', history),
 				...(compacted <= 0 && enabling(facts)),
 			};
 		}

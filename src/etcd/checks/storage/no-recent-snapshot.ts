@@ -1,11 +1,11 @@
 import { formatBytes } from '../../../base/bytes.ts';
 import { check } from '../../../engine/check.ts';
-import { formatDuration } from '../../../base/duration.ts';
 import type { KnownSnapshot } from '../../../model/facts.ts';
 import type { Outcome } from '../../../model/finding.ts';
 import { endpointTag, isOfCluster, seenCluster, type SeenCluster } from '../../../model/cluster-identity.ts';
 import { answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 
 /** A snapshot can restore lost quorum or deleted data. Only info, because Quorum knows only its own snapshots. */
 export default check({
@@ -82,7 +82,7 @@ function* judge(own: readonly KnownSnapshot[], now: number, limitMs: number): It
 		};
 	} else if (now - newest.takenAt > limitMs) {
 		const { file, sizeBytes, takenAt } = newest;
-		const age = formatDuration(now - takenAt);
+		const age = formatRoughly(now - takenAt);
 		yield {
 			message: t(
 				'The newest valid snapshot saved from this machine, {0} ({1}), is {2} old.',

@@ -32,7 +32,7 @@ export default check({
 		if (most.rate > perSecond) {
 			yield {
 				message: t(
-					'{0} revisions were created {1}, which is {2} per second.',
+					'{0} {0|revision|revisions} {0|was|were} created {1}, which is {2} per second.',
 					most.grown,
 					windowWords(most.windowMs),
 					Math.round(most.rate),

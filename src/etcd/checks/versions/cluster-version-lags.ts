@@ -36,7 +36,10 @@ export default check({
 		} else if (oldest && cluster && isOlderMinor(cluster, oldest)) {
 			if (!answersOf(metrics).some(({ answer }) => (uptimeMs(answer.first, now) ?? 0) > minutes * 60_000)) {
 				yield {
-					unknown: t('No member is known to have run for {0} minutes. The cluster version can still rise.', minutes),
+					unknown: t(
+						'No member is known to have run for {0} {0|minute|minutes}. The cluster version can still rise.',
+						minutes,
+					),
 					missing: ['metrics'],
 				};
 				return;

@@ -27,7 +27,7 @@ export default check({
 			);
 			yield {
 				message: t(
-					'A downgrade to {0} is in progress; {1} of {2} members still run another version.',
+					'A downgrade to {0} is in progress; {1} of {2} {2|member|members} still {1|runs|run} another version.',
 					reported.answer.downgradeTarget ?? '',
 					waiting.length,
 					members.length,

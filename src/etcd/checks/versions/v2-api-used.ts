@@ -21,7 +21,7 @@ export default check({
 				const window = windowWords(watch.seconds * 1000);
 				yield {
 					message: t(
-						'{0} got {1} requests to the v2 API {2}, and {3} failed.',
+						'{0} got {1} {1|request|requests} to the v2 API {2}, and {3} failed.',
 						labelOf(watch.reply),
 						count,
 						window,

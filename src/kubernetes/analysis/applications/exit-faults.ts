@@ -50,7 +50,7 @@ export function findMemoryFault(suspect: Suspect, facts: ApplicationFacts): Cont
 		const text = t('Set a memory request that covers what the application uses, so that its node has room for it.');
 		return {
 			...common,
-			because: t('a container runs out of memory'),
+			because: t('a container is running out of memory'),
 			field: ['resources'],
 			steps: () => [manual(text)],
 		};
@@ -80,7 +80,7 @@ export function findStartFault(suspect: Suspect, facts: ApplicationFacts): Conta
 		if (known) {
 			return { ...common, because: known.because, field: [], steps: () => known.steps(installationOf(facts)) };
 		}
-		const text = t('Read the events of the pod, and fix what they report.');
+		const text = t("Read the pod's events, and fix what they report.");
 		return {
 			...common,
 			because: t('the container runtime reports "{0}"', detail.split(': ').slice(-3).join(': ')),
@@ -115,7 +115,7 @@ export function findConfigurationFault({ pod, status: { waiting }, spec }: Suspe
 			steps: () => [manual(text)],
 		};
 	}
-	const text = t('Read the events of the pod, and fix what they report.');
+	const text = t("Read the pod's events, and fix what they report.");
 	return {
 		...common,
 		because: t('the kubelet reports "{0}"', detail),
@@ -152,10 +152,10 @@ export function findCrash(suspect: Suspect, facts: ApplicationFacts): ContainerF
 	}
 	if (ended?.exitCode === 0) {
 		const text = t('Keep the process in the foreground. If it is meant to end, run it as a Job.');
-		return { ...common, because: t('the command of a container ends without an error'), steps: () => [manual(text)] };
+		return { ...common, because: t("a container's command exits without an error"), steps: () => [manual(text)] };
 	}
 	const code = ended?.exitCode;
-	const because = code === undefined ? t('a container crashes') : t('a container exits with code {0}', code);
+	const because = code === undefined ? t('a container keeps crashing') : t('a container exits with code {0}', code);
 	return { ...common, because, isVague: true };
 }
 

@@ -65,7 +65,7 @@ export function ofUnknownClaims(lists: Lists, pod: KubeObject): Obstacle | undef
 	});
 	return findClaims(lists, pod).length > 0
 		? undefined
-		: { because: t('a claim of theirs is not bound'), step, field: ['volumes'], isPassing: true };
+		: { because: t('one of their claims is not bound'), step, field: ['volumes'], isPassing: true };
 }
 
 export function ofLabels(pod: KubeObject, nodes: readonly KubeObject[]): Obstacle {

@@ -119,8 +119,12 @@ function judge(failing: Failing, facts: ApplicationFacts): ProbeFault {
 	// A startup probe says how long the start can take.
 	const allowedMs = (delay + (probe === 'startupProbe' ? period * failures : 0)) * 1000;
 	const unseen = kills
-		? t('Each run ends when {0} would have failed {1} times. No event confirms this.', probes[probe].name(), failures)
-		: t('It runs, but is not ready. No event shows the result of the probe.');
+		? t(
+				'Each run ends when {0} would have failed {1} {1|time|times}. No event confirms this.',
+				probes[probe].name(),
+				failures,
+			)
+		: t('It is running, but not ready. No event shows the result of the probe.');
 	return {
 		...reason,
 		kind: 'probe',
@@ -182,7 +186,7 @@ function findReason(failing: Failing, facts: ApplicationFacts): Reason {
 		return {
 			because:
 				code === '404'
-					? t('{0} asks for a path that does not exist (HTTP 404)', name)
+					? t('{0} requests a path that does not exist (HTTP 404)', name)
 					: t('the application rejects the request of {0} (HTTP {1})', name, code),
 			field: [probe, handler, code === '400' ? 'scheme' : 'path'],
 			steps: say(t('Set the path and the scheme of the probe to a health endpoint that needs no login.')),
@@ -194,7 +198,7 @@ function findReason(failing: Failing, facts: ApplicationFacts): Reason {
 	if (port && isRefused && kills) {
 		const seconds = delay + period * failures;
 		return {
-			because: t('{0} ends the container after about {1} s, before it listens on port {2}', name, seconds, port),
+			because: t('{0} kills the container after about {1} s, before it listens on port {2}', name, seconds, port),
 			evidence,
 			field: [probe],
 			steps: say(

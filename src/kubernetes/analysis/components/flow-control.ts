@@ -34,7 +34,7 @@ export function findRejectingSchema(facts: Partial<Facts>): RejectingSchema | un
 	return {
 		name,
 		evidence: [
-			t('The API server has rejected {0} requests of the FlowSchema {1} since it started.', count, name),
+			t('The API server has rejected {0} {0|request|requests} of the FlowSchema {1} since it started.', count, name),
 			...(shares === undefined
 				? []
 				: [t('Its priority level {0} has nominalConcurrencyShares: {1}.', levelName, shares)]),

@@ -96,7 +96,7 @@ function stateOf(
 	if (stopped) {
 		return stopped;
 	}
-	const message = t('Pod {0} runs, but is not ready.', name);
+	const message = t('Pod {0} is running, but not ready.', name);
 	if (!status) {
 		return { state: 'unready', container, message };
 	}

@@ -101,7 +101,7 @@ function describeAffected(component: string, affected: readonly Machine[]): stri
 	});
 	const [what, where] = [nameComponent(component), namesOf(affected.map(({ name }) => name))];
 	if (states.includes('idle')) {
-		return t('{0} on {1} cannot do its work', what, where);
+		return t('{0} on {1} is not working', what, where);
 	}
 	if (states.includes('unready')) {
 		return t('{0} on {1} is not ready', what, where);

@@ -78,5 +78,5 @@ export function quoteEnd(component: string, { reasons, ending, lastError }: LogE
 }
 
 function quote(because: string, line: string): LogReason {
-	return { id: quoteId, layer: 'controllers', because, line, steps: () => [manual(t('Fix what the error says.'))] };
+	return { id: quoteId, layer: 'controllers', because, line, steps: () => [manual(t('Fix the error that it logs.'))] };
 }

@@ -29,7 +29,7 @@ export function adviseApproval(pending: readonly KubeObject[]): Pick<Proposed, '
 	return names.length === 0
 		? undefined
 		: {
-				evidence: [t('Nobody has approved the CertificateSigningRequest {0}.', namesOf(names))],
+				evidence: [t('The CertificateSigningRequest {0} has not been approved.', namesOf(names))],
 				action: [
 					manual(check, { calls: [kubectl('describe', 'csr', ...names)] }),
 					manual(approve, { calls: [kubectl('certificate', 'approve', ...names)] }),

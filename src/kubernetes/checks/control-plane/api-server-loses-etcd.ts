@@ -29,7 +29,7 @@ export default check({
 				subject: { kind: 'cluster' },
 			};
 		} else if (silence) {
-			yield { unknown: t('The API server does not respond.'), missing: ['apiServerHealth'] };
+			yield { unknown: t('The API server is not responding.'), missing: ['apiServerHealth'] };
 		} else if (readyz.checks.length === 0 && !readyz.ok) {
 			yield { unknown: t('The API server does not list its health checks.'), missing: ['apiServerHealth'] };
 		}

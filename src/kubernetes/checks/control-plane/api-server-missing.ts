@@ -12,7 +12,7 @@ export default check({
 	id: 'kubernetes/api-server-missing',
 	title: 'API server is missing on a control plane node',
 	remedy: onNode(
-		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It finds the lowest layer that is broken.',
+		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It checks the node from the disk up.',
 	),
 	severity: 'error',
 	symptomOf: ['nodeDown'],

@@ -27,7 +27,7 @@ export default check({
 		}
 		if (silence) {
 			yield {
-				message: t('The API server does not respond. {0}', silence.reason),
+				message: t('The API server is not responding. {0}', silence.reason),
 				remedy: t('Check the network path to the API server, then whether etcd and the API server run.'),
 				subject: { kind: 'cluster' },
 			};

@@ -42,7 +42,7 @@ export default check({
 			if (event && count >= least && count / minutes >= perMinute) {
 				yield {
 					message: t(
-						'{0}: {1} events from {3}, {2} per minute.',
+						'{0}: {1} {1|event|events} from {3}, {2} per minute.',
 						key,
 						count,
 						Math.round(count / minutes),

@@ -38,7 +38,7 @@ export default check({
 			const [event] = events;
 			if (event && count >= elections && !hasEnded(events, count, now)) {
 				yield {
-					message: t('{0} changed its holder {1} times in the last hour.', lease, count),
+					message: t('{0} changed its holder {1} {1|time|times} in the last hour.', lease, count),
 					subject: subjectOfObject(event.object),
 				};
 			}

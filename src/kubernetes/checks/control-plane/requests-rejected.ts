@@ -26,7 +26,11 @@ export default check({
 		for (const [schema, total] of countRejections(apiServerMetrics)) {
 			if (total >= count) {
 				yield {
-					message: t('The API server has rejected {0} requests of the FlowSchema {1} since it started.', total, schema),
+					message: t(
+						'The API server has rejected {0} {0|request|requests} of the FlowSchema {1} since it started.',
+						total,
+						schema,
+					),
 					severity: (later.get(schema) ?? 0) > total ? 'warning' : 'info',
 					subject: { kind: 'cluster' },
 				};

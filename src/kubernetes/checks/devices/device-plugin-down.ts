@@ -19,7 +19,7 @@ export default check({
 				numberOf(set, 'status', 'numberReady') ?? 0,
 			];
 			if (ready < wanted) {
-				yield problemWith(set, t('{0} is ready on {1} of {2} nodes.', called(set), ready, wanted));
+				yield problemWith(set, t('{0} is ready on {1} of {2} {2|node|nodes}.', called(set), ready, wanted));
 			}
 		}
 	},

@@ -5,7 +5,7 @@ import { onControlPlane } from '../../../procedures/node-remedies.ts';
 /** After a restore to an older revision, a running API server lists objects that no longer exist, and its watches miss changes. */
 export default check({
 	id: 'kubernetes/cache-newer-than-etcd',
-	title: 'Cache of the API server is newer than etcd',
+	title: 'API server cache is newer than etcd',
 	remedy: onControlPlane(
 		'Restart kube-apiserver on each control plane node, one at a time, then the controllers and kubelets. For the next restore, use --bump-revision and --mark-compacted.',
 	),

@@ -39,7 +39,7 @@ export default check({
 		if (recent && limitMs !== undefined) {
 			yield {
 				message: t(
-					'{0} of the last {1} requests to etcd took more than {2}.',
+					'{0} of the last {1} {1|request|requests} to etcd took more than {2}.',
 					countAbove(recent, limitMs / 1000),
 					countOf(recent),
 					formatDuration(limitMs),

@@ -27,7 +27,7 @@ export default check({
 		for (const [zone = '', members] of Map.groupBy(zones, each => each)) {
 			if (members.length > zones.length / 2) {
 				yield {
-					message: t('{0} of {1} etcd members are in zone {2}.', members.length, zones.length, zone),
+					message: t('{0} of {1} etcd {1|member|members} {0|is|are} in zone {2}.', members.length, zones.length, zone),
 					subject: { kind: 'cluster' },
 				};
 			}

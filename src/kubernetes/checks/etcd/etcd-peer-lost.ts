@@ -9,7 +9,7 @@ import { subjectOfObject } from '../../analysis/problem.ts';
 /** If the members cannot be queried, their logs show which of them is missing. Its pod can still be listed as ready. */
 export default check({
 	id: 'kubernetes/etcd-peer-lost',
-	title: 'Logs of etcd show a missing member',
+	title: 'etcd logs show a missing member',
 	remedy: 'Check whether etcd runs on that host, and the path to its peer port. Keep the other members running.',
 	severity: 'error',
 	symptomOf: ['nodeDown'],

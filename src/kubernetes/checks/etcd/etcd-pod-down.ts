@@ -6,7 +6,7 @@ import { subjectOfObject } from '../../analysis/problem.ts';
 /** In a StatefulSet, each pod is one member of etcd. The Service of the application leaves out a pod that is not ready. */
 export default check({
 	id: 'kubernetes/etcd-pod-down',
-	title: 'Pod of an etcd StatefulSet does not work',
+	title: 'etcd StatefulSet pod is not working',
 	remedy: 'Read the events and the log of the pod. Keep its volume.',
 	severity: 'error',
 	needs: ['etcdAccess', 'pods'],

@@ -1,10 +1,10 @@
 import { check } from '../../../engine/check.ts';
-import { formatDuration } from '../../../base/duration.ts';
 import { describeOtherDatastore, findDatastore } from '../../analysis/etcd/datastore.ts';
 import { installed, problemWith } from '../../analysis/problem.ts';
 import { provenNow } from '../../analysis/time.ts';
 import { fieldOf, type KubeObject, textOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { formatRoughly } from '../../../base/rough-duration.ts';
 import { byInstallation } from '../../../procedures/remedy.ts';
 
 /** A recovery loses everything written since the last successful snapshot. */
@@ -61,7 +61,7 @@ export default check({
 				message:
 					newestGood === 0
 						? t('No usable etcd snapshot found.')
-						: t('The newest etcd snapshot is {0} old.', formatDuration(now - newestGood)),
+						: t('The newest etcd snapshot is {0} old.', formatRoughly(now - newestGood)),
 				subject: { kind: 'cluster' },
 			};
 		} else if (good.length > 0 && good.every(file => textOf(file, 'spec', 'location')?.startsWith('file://'))) {

@@ -39,7 +39,7 @@ export default check({
 			if (value >= warnCount && resource.split('.')[0] !== 'events') {
 				yield {
 					message: t(
-						'The cluster stores {0} objects of type {1}.',
+						'The cluster stores {0} {0|object|objects} of type {1}.',
 						value,
 						group === '' ? resource : `${resource}.${group}`,
 					),

@@ -13,7 +13,7 @@ const fewestFailures = 3;
 /** A webhook with ready pods still rejects all matching requests if its certificate is wrong or it does not respond. */
 export default check({
 	id: 'kubernetes/webhook-calls-fail',
-	title: 'Calls to an admission webhook fail',
+	title: 'Admission webhook calls are failing',
 	remedy: 'Check the certificate and the caBundle of the webhook, and the network path from the control plane to it.',
 	severity: 'error',
 	symptomOf: ['spreading'],
@@ -45,7 +45,11 @@ export default check({
 			if (message !== undefined) {
 				yield problemWith(configuration, t('Calls to webhook {0} fail: {1}', name, wholeMessage(message)), { anchor });
 			} else if (failures >= fewestFailures) {
-				const text = t('All {0} calls to webhook {1} since the API server started have failed.', failures, name);
+				const text = t(
+					'All {0} {0|call|calls} to webhook {1} since the API server started have failed.',
+					failures,
+					name,
+				);
 				yield problemWith(configuration, text, { anchor, severity: 'warning' });
 			}
 		}

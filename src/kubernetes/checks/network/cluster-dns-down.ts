@@ -24,7 +24,7 @@ export default check({
 			const ready = readyPodsOf(server);
 			const wanted = numberOf(server, 'spec', 'replicas') ?? numberOf(server, 'status', 'desiredNumberScheduled') ?? 1;
 			if (isDown || ready < wanted) {
-				yield problemWith(server, t('{0} has {1} of {2} pods ready.', called(server), ready, wanted), {
+				yield problemWith(server, t('{0} has {1} of {2} {2|pod|pods} ready.', called(server), ready, wanted), {
 					severity: ready === 0 ? 'error' : 'warning',
 				});
 			}

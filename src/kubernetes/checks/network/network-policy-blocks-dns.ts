@@ -62,11 +62,11 @@ export default check({
 			}
 			const message = hasUnreadPolicies
 				? t(
-						'{0} blocks DNS queries from {1} pods, unless a policy of the network plugin allows them.',
+						'{0} blocks DNS queries from {1} {1|pod|pods}, unless a policy of the network plugin allows them.',
 						called(policy),
 						blocked.length,
 					)
-				: t('{0} blocks DNS queries from {1} pods.', called(policy), blocked.length);
+				: t('{0} blocks DNS queries from {1} {1|pod|pods}.', called(policy), blocked.length);
 			const remedy = t('Allow egress to {0} on port {1} over UDP and TCP.', dns.namespace, dns.ports[0]);
 			yield problemWith(policy, message, { remedy });
 		}

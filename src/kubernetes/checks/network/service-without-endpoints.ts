@@ -73,7 +73,7 @@ function describeUnserved(service: KubeObject, pods: readonly KubeObject[]): Pro
 		service,
 		pods.some(isPodReady)
 			? t('{0} has no ready endpoints.', called(service))
-			: t('{0} selects {1} pods, but none of them is ready.', called(service), pods.length),
+			: t('{0} selects {1} {1|pod|pods}, but {1|it is not|none of them is} ready.', called(service), pods.length),
 	);
 }
 

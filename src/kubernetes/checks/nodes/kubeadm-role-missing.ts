@@ -7,7 +7,7 @@ import { kubeadmRoleFacts, listKubeadmRepairs } from '../../analysis/roles/kubea
 /** Without the roles and bindings that kubeadm creates, no node can join or renew its certificate. Nothing fails until one tries. */
 export default check({
 	id: 'kubernetes/kubeadm-role-missing',
-	title: 'Role or binding of kubeadm is missing',
+	title: 'kubeadm role or binding is missing',
 	remedy:
 		'Create it again, or copy it from a cluster of the same version. If you removed it on purpose, turn off this check.',
 	severity: 'warning',

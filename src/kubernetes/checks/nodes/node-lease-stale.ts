@@ -8,7 +8,7 @@ import { t } from '../../../base/localize.ts';
 /** A stale lease is the earliest sign that a node will become NotReady. */
 export default check({
 	id: 'kubernetes/node-lease-stale',
-	title: 'Node is Ready but its kubelet does not renew its lease',
+	title: 'Node is Ready, but its kubelet is not renewing its lease',
 	remedy: 'Check the kubelet and the latency of the API server.',
 	severity: 'warning',
 	symptomOf: ['nodeDown'],

@@ -6,7 +6,7 @@ import { t } from '../../../base/localize.ts';
 /** On an overloaded node, the kubelet and etcd respond slowly. */
 export default check({
 	id: 'kubernetes/node-usage-high',
-	title: 'CPU or memory usage of a node is high',
+	title: 'Node CPU or memory usage is high',
 	remedy: 'Find the pods or processes with the highest usage, then move or limit them.',
 	severity: 'warning',
 	needs: ['nodeMetrics', 'nodes'],

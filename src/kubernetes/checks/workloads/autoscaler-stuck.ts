@@ -33,7 +33,7 @@ export default check({
 				yield problemWith(
 					autoscaler,
 					t(
-						'{0} is at its maximum of {1} replicas.',
+						'{0} is at its maximum of {1} {1|replica|replicas}.',
 						called(autoscaler),
 						numberOf(autoscaler, 'spec', 'maxReplicas') ?? '?',
 					),

@@ -45,7 +45,7 @@ export default check({
 					pod,
 					key: each.name,
 					data: { container: each.name },
-					detail: t('container {0} restarted {1} times; {2}.', each.name, each.restarts, endWords(each.ended)),
+					detail: t('container {0} restarted {1} {1|time|times}; {2}.', each.name, each.restarts, endWords(each.ended)),
 				})),
 		);
 		for (const { about, label, detail, workload, key } of perWorkload(sights)) {

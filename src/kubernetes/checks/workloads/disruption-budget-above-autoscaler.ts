@@ -48,7 +48,7 @@ export default check({
 				yield problemWith(
 					budget,
 					t(
-						'{0} requires {1} available pods, but {2} scales down to {3}.',
+						'{0} requires {1} available {1|pod|pods}, but {2} scales down to {3}.',
 						called(budget),
 						wanted,
 						called(autoscaler),

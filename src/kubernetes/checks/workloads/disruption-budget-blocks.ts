@@ -36,7 +36,7 @@ export default check({
 				wanted >= expected
 					? t('{0} requires all of its {1} pods, so none of them can ever be evicted.', called(budget), expected)
 					: t(
-							'{0} has {1} healthy pods and requires {2}, so none can be evicted now.',
+							'{0} has {1} healthy {1|pod|pods} and requires {2}, so none can be evicted now.',
 							called(budget),
 							healthy,
 							wanted,

@@ -19,7 +19,7 @@ type Printed = { readonly state: string };
 /** A table of kubectl shows that the pod does not work. It shows neither the container nor the reason. */
 export default check({
 	id: 'kubernetes/pod-not-healthy',
-	title: 'Pod in a table of kubectl is not healthy',
+	title: 'Pod in kubectl output is not healthy',
 	remedy: 'Inspect the output of `kubectl describe pod POD --namespace NAMESPACE`.',
 	severity: 'error',
 	symptomOf: ['nodeDown', 'dependent'],

@@ -7,7 +7,7 @@ import { perWorkload } from '../../analysis/workloads/workloads.ts';
 /** The probe keeps restarting the container, or does not fit its port, protocol or path, so that waiting does not help. */
 export default check({
 	id: 'kubernetes/probe-fails',
-	title: 'Probe of a container keeps failing',
+	title: 'Container probe keeps failing',
 	remedy: 'Make the port, protocol, path and timing of the probe fit the application.',
 	severity: 'error',
 	symptomOf: ['nodeDown', 'dependent'],

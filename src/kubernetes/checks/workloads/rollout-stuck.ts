@@ -54,7 +54,7 @@ export default check({
 			// In a transcript, pods can be from a later command.
 			const isShown = isOld || (savedObjects !== undefined && (pods?.objects ?? []).length === 0);
 			if (isSeen && ready !== undefined && ready < wanted && isShown) {
-				yield problemWith(workload, t('{0} has {1} of {2} pods ready.', called(workload), ready, wanted), {
+				yield problemWith(workload, t('{0} has {1} of {2} {2|pod|pods} ready.', called(workload), ready, wanted), {
 					// Its pods have the errors, if they are known.
 					severity: isOld && lacksPods(workload) ? 'error' : 'warning',
 				});

@@ -28,12 +28,14 @@ function blockerOf(family: Family, pool: Pool, stage: Stage, others: readonly St
 	const evidence: string[] = [];
 	if (others.length > 0) {
 		const names = others.slice(0, 5).map(each => each.machine.metadata.name);
-		evidence.push(t('{0} more Machines report the same, such as {1}.', others.length, names.join(', ')));
+		evidence.push(
+			t('{0} more {0|Machine|Machines} {0|reports|report} the same, such as {1}.', others.length, names.join(', ')),
+		);
 	}
 	const ready = numberOf(owner, 'status', 'readyReplicas') ?? 0;
 	const wanted = numberOf(owner, 'spec', 'replicas');
 	if (wanted !== undefined) {
-		evidence.push(t('{0} has {1} of {2} Machines ready.', shortName(owner), ready, wanted));
+		evidence.push(t('{0} has {1} of {2} {2|Machine|Machines} ready.', shortName(owner), ready, wanted));
 	}
 	const path = role === 'node' ? undefined : templatePathOf(owner, role);
 	const blocker: Blocker = {

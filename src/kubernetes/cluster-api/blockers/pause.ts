@@ -49,7 +49,7 @@ function pendingOf(object: KubeObject): string | undefined {
 		return t('{0} waits to be deleted.', name);
 	}
 	if (wanted !== undefined && wanted !== current) {
-		return t('{0} has {1} Machines instead of {2}.', name, current, wanted);
+		return t('{0} has {1} {1|Machine|Machines} instead of {2}.', name, current, wanted);
 	}
 	if (object.kind === 'Machine' ? nodeNameOfMachine(object) === undefined : isInitializing(object)) {
 		return t('{0} is not provisioned yet.', name);

@@ -33,8 +33,8 @@ export function versionOf(family: Family, { owner, sets }: Pool): Blocker | unde
 		object: owner,
 		effect: t('{0} cannot create Machines', inWords(family.cluster)),
 		because: isNewer
-			? t('{0} has version {1}, which is newer than {2} of the control plane', shortName(owner), wanted, allowed)
-			: t('{0} has version {1}, but new workers need {2} of the control plane', shortName(owner), wanted, allowed),
+			? t('{0} has version {1}, which is newer than the control plane ({2})', shortName(owner), wanted, allowed)
+			: t('{0} has version {1}, but new workers need the control plane version {2}', shortName(owner), wanted, allowed),
 		evidence: refusal ? [t('{0} reports {1}: {2}', 'MachineSet', refusal.type, reasonWords(refusal))] : [],
 		action: [
 			manual(

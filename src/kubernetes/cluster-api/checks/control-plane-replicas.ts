@@ -28,7 +28,7 @@ export default check({
 				yield problemWith(
 					controlPlane,
 					t(
-						'{0} has {1} Machines. One Machine less would tolerate the same number of failures.',
+						'{0} has {1} {1|Machine|Machines}. One Machine less would tolerate the same number of failures.',
 						called(controlPlane),
 						replicas,
 					),

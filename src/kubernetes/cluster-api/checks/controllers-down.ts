@@ -26,7 +26,7 @@ export default check({
 					deployment,
 					wanted === 0
 						? t('{0} is scaled to 0 replicas.', called(deployment))
-						: t('{0} has {1} of {2} pods ready.', called(deployment), ready, wanted),
+						: t('{0} has {1} of {2} {2|pod|pods} ready.', called(deployment), ready, wanted),
 				);
 			}
 		}

@@ -46,7 +46,11 @@ export default check({
 			if (first) {
 				yield problemWith(
 					first[0],
-					t('{0} Machines are selected by more than one MachineHealthCheck: {1}.', pairs.length, names),
+					t(
+						'{0} {0|Machine|Machines} {0|is|are} selected by more than one MachineHealthCheck: {1}.',
+						pairs.length,
+						names,
+					),
 				);
 			}
 		}

@@ -25,7 +25,7 @@ export default check({
 			if (first) {
 				yield problemWith(
 					first,
-					t('Provider {0} supports only the contract v1beta1 ({1} kinds).', provider, definitions.length),
+					t('Provider {0} supports only the contract v1beta1 ({1} {1|kind|kinds}).', provider, definitions.length),
 				);
 			}
 		}

@@ -94,7 +94,7 @@ export class LogComparison {
 			const examples = keys.slice(0, 3).join(', ');
 			return keys.length === 0
 				? moved
-				: `${moved} ${t('New writes to {0} keys, such as: {1}.', keys.length, examples)}`;
+				: `${moved} ${t('New writes to {0} {0|key|keys}, such as: {1}.', keys.length, examples)}`;
 		}
 		const unsaved = this.#entries.find(entry => entry.index > this.firstIndex && entry.key !== undefined);
 		return unsaved && t('{0} lacks the write to {1} that {2} has.', savedIn ?? '', unsaved.key ?? '', host);

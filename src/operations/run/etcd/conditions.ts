@@ -168,7 +168,7 @@ async function healthOf(client: MemberReader, despite: readonly string[]): Promi
 		return seen(true, t('{0} responds.', where));
 	} catch (error) {
 		if (error instanceof ProbeError) {
-			return seen(false, t('{0} does not respond: {1}', where, error.message));
+			return seen(false, t('{0} is not responding: {1}', where, error.message));
 		}
 		throw error;
 	}

@@ -3,7 +3,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { Status } from '../../../model/facts.ts';
 import { isKeyCall, type KeyCall, type MemberRef } from '../../etcd-call.ts';
-import type { Executor, StepRun } from '../../executor.ts';
+import { PlanOutdated, type Executor, type StepRun } from '../../executor.ts';
 import { memberInWords } from '../../condition-in-words.ts';
 import type { EtcdAction, EtcdCondition } from '../../plan.ts';
 import type { Access } from '../../../net/access.ts';
@@ -13,7 +13,7 @@ import { MemberClient, type Budget } from '../../../etcd/client/member-client.ts
 import { LiveKeys } from '../../../keys/live-keys.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
 import { changeKeys, type PlanPlace } from './change-keys.ts';
-import { changingCall } from './changing-calls.ts';
+import { changingCall, KeysChanged } from './changing-calls.ts';
 import { findMember, seenOf } from './conditions.ts';
 import type { MemberReader } from './member-reader.ts';
 import { reapply } from './reapply.ts';
@@ -113,6 +113,9 @@ async function actOnKeys(
 	const keys = await LiveKeys.openAt([client.endpoint], access, pageMs);
 	try {
 		return await changeKeys(call, { ...place, keys, client, run });
+	} catch (error) {
+		// An undo has its own way on.
+		throw error instanceof KeysChanged && call.name !== 'undo' ? new PlanOutdated(error.message) : error;
 	} finally {
 		keys.close();
 	}

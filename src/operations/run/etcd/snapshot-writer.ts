@@ -59,7 +59,7 @@ export class SnapshotWriter {
 		if (this.#handedOn % sectorBytes !== trailerBytes) {
 			const size = this.#handedOn;
 			throw new ExpectedError(
-				t('The snapshot is incomplete: received {0} bytes, without the SHA-256 checksum at the end.', size),
+				t('The snapshot is incomplete: received {0} {0|byte|bytes}, without the SHA-256 checksum at the end.', size),
 			);
 		}
 		// The remainder of the last batch.

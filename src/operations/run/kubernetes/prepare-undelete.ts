@@ -77,7 +77,7 @@ export async function prepareUndelete(
 		if (rejected.length > 0) {
 			return { outcome: 'rejected', rejected };
 		}
-		const tried = t('The API server accepts {0} of {1} objects in a dry run.', accepted, objects.length);
+		const tried = t('The API server accepts {0} of {1} {1|object|objects} in a dry run.', accepted, objects.length);
 		const untried = t('The others need their namespace, definition or another object first.');
 		const plan = undeletePlan(
 			{

@@ -38,7 +38,7 @@ async function verify(
 		await addToCatalogue(folder, record);
 		const { sizeBytes, revision, entries, doubt } = record;
 		return doubt === undefined
-			? t('Verified: {0}, revision {1}, {2} entries.', formatBytes(sizeBytes), revision, entries)
+			? t('Verified: {0}, revision {1}, {2} {2|entry|entries}.', formatBytes(sizeBytes), revision, entries)
 			: t(
 					'The file is complete ({0}, revision {1}), but its data is in doubt: {2}',
 					formatBytes(sizeBytes),
@@ -74,7 +74,7 @@ async function prune(
 	}
 	const spared = all.filter(record => !good.includes(record)).map(({ path }) => basename(path));
 	return [
-		t('{0} snapshots deleted, {1} kept.', old.length, good.length - old.length),
+		t('{0} {0|snapshot|snapshots} deleted, {1} kept.', old.length, good.length - old.length),
 		...(spared.length > 0
 			? [t('Not counted or deleted, because they can be of another cluster with the same ID: {0}.', spared.join(', '))]
 			: []),

@@ -70,7 +70,7 @@ export async function rehearse(path: string, options: RehearsalOptions): Promise
 		if (found.hash !== expected.hash || found.keys !== expected.keys) {
 			throw new ExpectedError(
 				t(
-					'The restored etcd differs from the snapshot: {0} keys with hash {1} instead of {2} with hash {3}.',
+					'The restored etcd differs from the snapshot: {0} {0|key|keys} with hash {1} instead of {2} with hash {3}.',
 					...[found.keys, found.hash, expected.keys, expected.hash],
 				),
 			);

@@ -61,7 +61,9 @@ export async function readWhole(target: Target, signal: AbortSignal) {
 export function demandUndamaged(target: Target): void {
 	const [damage] = target.damages;
 	if (damage) {
-		throw new ExpectedError(t('{0} is corrupt ({1} problems): {2}', target.path, target.damageCount, damage.message));
+		throw new ExpectedError(
+			t('{0} is corrupt ({1} {1|problem|problems}): {2}', target.path, target.damageCount, damage.message),
+		);
 	}
 }
 

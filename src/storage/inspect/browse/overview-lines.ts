@@ -31,7 +31,7 @@ export function overviewLines(database: Database, fileBytes: number): Line[] {
 		[t('alarms'), listOf(Array.from(storedAlarms(database), ({ memberId, alarm }) => `${alarm} ${memberId}`))],
 		[
 			t('authentication'),
-			auth.enabled ? t('on, {0} users, {1} roles', auth.users.length, auth.roles.length) : t('off'),
+			auth.enabled ? t('on, {0} {0|user|users}, {1} {1|role|roles}', auth.users.length, auth.roles.length) : t('off'),
 		],
 	];
 	return texts.flatMap(([title, text]) => (text === undefined ? [] : [{ title, text: String(text) }]));

@@ -54,6 +54,7 @@ describe('a backup in the sidebar', () => {
 			kinds.map(({ label }) => label),
 			['Pods', 'Deployments', 'ConfigMaps', 'Secrets', 'ReplicaSets', 'ServiceAccounts'],
 		);
+		assert.equal(kinds[0].description, String((await open(kinds, 'Pods')).length));
 		const [billing] = await open(kinds, 'Deployments');
 		assert.equal(objectLabel(billing.object), 'Deployment/shop-system/billing');
 		assert.match(await objectText(cluster, billing.object, signal), /replicas: 2/);

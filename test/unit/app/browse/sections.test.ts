@@ -120,7 +120,7 @@ describe('The section of workloads', () => {
 			'error search | ImagePullBackOff · shop · 0/1 · Deployment',
 		]);
 		assert.deepEqual(linesBelow(checkout), [
-			'error checkout-665b9d7fb-b | CrashLoopBackOff · w-1 · 7 restarts',
+			'error checkout-…b | CrashLoopBackOff · w-1 · 7 restarts',
 			'healthy checkout-665b9d7fb-a | w-1',
 		]);
 		assert.deepEqual([checkout.isOpen, checkout.object.kind], [true, 'Deployment']);
@@ -171,7 +171,7 @@ describe('The section of workloads', () => {
 	it('shows few of the pods of one owner', async () => {
 		const pods = Array.from({ length: 300 }, (_, at) => replicaOf('web', at, at === 200 ? crashes() : {}));
 		const rows = listChildren(listChildren(await makeWorkloadSection(see({ pods })))[0]);
-		assert.deepEqual([rows.length, rows[0].label, rows.at(-1).label], [6, 'web-665b9d7fb-200', '295 more']);
+		assert.deepEqual([rows.length, rows[0].label, rows.at(-1).label], [6, 'web-…200', '295 more']);
 	});
 });
 

@@ -34,7 +34,7 @@ describe('An error that goes on in a running component', function () {
 	it('is in the first line and in each format, and leaves the exit code', () => {
 		const { report, text, exitCode, facts } = judgeRecorded(healthy, logInPod('kube-proxy', [unknown], 30));
 		assert.equal(exitCode, judgeRecorded(healthy).exitCode);
-		assert.match(text.split('\n')[0], /log of kube-proxy/);
+		assert.match(text.split('\n')[0], /kube-proxy keeps logging/);
 		const run = { report, checks: [], facts };
 		for (const each of [text, toMarkdown(run, '1'), toHtml(run, '1'), toJson(report, '1')]) {
 			assert.ok(each.includes(unknown));

@@ -32,7 +32,7 @@ describe('A recording of a fault that no rule knows', () => {
 			JSON.stringify(reportAnswer(report, '1')),
 		];
 		for (const text of all) {
-			assert.match(text, /env GOMEMLIMIT is set, but it is not set\s+on cp1 and cp2/);
+			assert.match(text.replace(/\s+/g, ' '), /env GOMEMLIMIT is set, but it is not set on cp1 and cp2/);
 			assert.doesNotMatch(text, /value: 4Gi|is 4Gi/);
 		}
 		const validate = new Ajv().compile(JSON.parse(readFileSync('docs/report.schema.json', 'utf8')));
@@ -54,7 +54,7 @@ describe('A recording of a node', () => {
 		);
 		assert.match(
 			report.leads[0].items[0].text,
-			/^\/etc\/kubernetes\/manifests\/kube-apiserver.yaml on cp3 changed \d+ s ago\.$/,
+			/^\/etc\/kubernetes\/manifests\/kube-apiserver.yaml on cp3 changed \d+ sec ago\.$/,
 		);
 	});
 });

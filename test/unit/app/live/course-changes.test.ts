@@ -45,7 +45,7 @@ describe('The timeline of a watched cluster', () => {
 		assert.match(text, /^# Incident in prod\\_&lt;b&gt;\n/);
 		assert.match(
 			text,
-			/## Timeline[^]*\| 2027-[^\n]*clusterIP 10[^]*Problem:\*\* New pods[^]*Pods get a wrong address/,
+			/## Timeline[^]*\| 2027-[^\n]*clusterIP 10[^]*Problem:\*\* New pods[^]*Pods get the wrong DNS address/,
 		);
 	});
 });

@@ -57,12 +57,12 @@ describe('The steps of NOSPACE', () => {
 		assert.equal(watcher.cards[0].about.cause, 'etcd/alarm-left');
 		assert.equal(watcher.cards[0].id, id);
 		assert.match(watcher.steps.join('\n'), /^\[x\] .*m1, m2 and m0.*2147483648.*\n\[ \] Disarm the alarm\.$/);
-		assert.match(watcher.text, /Seen as done at \d\d:\d\d\. Next: Disarm the alarm/);
+		assert.match(watcher.text, /Verified at \d\d:\d\d\. Next: Disarm the alarm/);
 		assert.equal(mainButton(watcher).title, 'Disarm Alarm…');
 		watcher.see(etcdFacts(full([large, large, large], [])));
 		assert.match(
 			watcher.text,
-			/Recovered at .* Resolved m1 \+2: Database fills its space quota .*2147483648.* Seen as done .* Disarm the alarm\. Seen as done/,
+			/Recovered at .* Resolved m1 \+2: Database is filling its space quota .*2147483648.* Verified .* Disarm the alarm\. Verified/,
 		);
 	});
 
@@ -76,7 +76,7 @@ describe('The steps of NOSPACE', () => {
 	});
 
 	it('name the quota if another one was set', () => {
-		assert.match(begin().see(etcdFacts(full([GiB, GiB, GiB]))).text, /Seen as done at \S+ The quota is now 1 GiB\./);
+		assert.match(begin().see(etcdFacts(full([GiB, GiB, GiB]))).text, /Verified at \S+ The quota is now 1 GiB\./);
 	});
 
 	it('are not ticked off if space was freed in another way', () => {

@@ -30,12 +30,12 @@ describe('The course of a cluster', () => {
 			const watcher = new Watcher().see(healthy).wait(minute).see(oneDown);
 			const [began, [{ id }]] = [watcher.at, watcher.cards];
 			watcher.wait(2 * minute).see(noQuorum);
-			assert.match(watcher.text, new RegExp(`Members are not running act now since ${clock(began)} (?!or)`));
+			assert.match(watcher.text, new RegExp(`Members m1 and m2 are not running act now since ${clock(began)} (?!or)`));
 			assert.equal(watcher.cards[0].id, id);
 		});
 
 		it('as a latest time if it was there at the first look, or began while no check could see it', () => {
-			const early = /since \d\d:\d\d or earlier/;
+			const early = /first seen \d\d:\d\d/;
 			assert.match(new Watcher().see(oneDown).text, early);
 			assert.match(new Watcher().see(healthy).see(oneDown, 10 * minute).text, early);
 			assert.match(
@@ -51,7 +51,7 @@ describe('The course of a cluster', () => {
 		it('from stored runs, unless a poll has seen that it was gone', () => {
 			const { run } = new Watcher().see(oneDown);
 			const stored = { ...run, report: withHistory(run.report, [{ ...run.report, takenAt: now - 30 * minute }]) };
-			assert.match(new Watcher().take(stored, now).text, new RegExp(`since ${clock(now - 30 * minute)} or earlier`));
+			assert.match(new Watcher().take(stored, now).text, new RegExp(`first seen ${clock(now - 30 * minute)}`));
 			assert.match(new Watcher().see(healthy).take(stored, now + 2000).text, new RegExp(`since ${clock(now)} (?!or)`));
 		});
 
@@ -69,7 +69,7 @@ describe('The course of a cluster', () => {
 			const nodes = { ...facts.nodes, objects: facts.nodes.objects.map(node => ({ ...node, ...ready })) };
 			assert.match(
 				watcher.see({ ...withoutLists, nodes }).text,
-				/Resolved cp3: Kubelet has stopped reporting resolved at .* start it\. Seen as done/,
+				/Resolved cp3: Kubelet has stopped reporting resolved at .* start it\. Verified/,
 			);
 		});
 	});
@@ -82,7 +82,7 @@ describe('The course of a cluster', () => {
 				.wait(4 * minute)
 				.see(healthy);
 			assert.match(watcher.text, new RegExp(`^ Recovered at ${clock(watcher.at)} after 4 min `));
-			assert.match(watcher.text, /Resolved m1 \+1: Members are not running resolved at/);
+			assert.match(watcher.text, /Resolved Members m1 and m2 are not running resolved at/);
 			assert.doesNotMatch(watcher.wait(16 * minute).text, /Recovered|Resolved/);
 			assert.match(watcher.text, /Outage: Reads and writes fail.*\(4 min\)/);
 		});

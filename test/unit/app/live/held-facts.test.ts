@@ -158,9 +158,9 @@ describe('The facts that hold after a poll', () => {
 				assert.deepEqual(
 					members.map(member => Object.values(describeLapse(member, health, now + 12_000))),
 					[
-						[undefined, `12 s ago: leader, 3.6.14, ${sizeOf(members[0].last)}`],
-						[undefined, `12 s ago: follower, 3.6.14, ${sizeOf(members[0].last)}`],
-						['no answer for 10 s', `12 s ago: follower, 3.6.14, ${sizeOf(members[0].last)}`],
+						[undefined, `12 sec ago: leader, 3.6.14, ${sizeOf(members[0].last)}`],
+						[undefined, `12 sec ago: follower, 3.6.14, ${sizeOf(members[0].last)}`],
+						['no response for 10 sec', `12 sec ago: follower, 3.6.14, ${sizeOf(members[0].last)}`],
 					],
 				);
 			});
@@ -191,7 +191,7 @@ describe('The facts that hold after a poll', () => {
 
 			it('warn before that, also with health pages alone', async () => {
 				for (const diagnosis of [diagnosisOf({}, []), undefined]) {
-					assert.match((await stateAfter(diagnosis, oneDown)).health.sentence, /ne more failure loses quorum/);
+					assert.match((await stateAfter(diagnosis, oneDown)).health.steadySentence, /ne more failure loses quorum/);
 				}
 			});
 		});

@@ -79,7 +79,7 @@ describe('An imported tar archive', () => {
 	it('can contain output that was copied with no-break spaces', async () => {
 		write('copied.json', status.replaceAll(' ', '\u00a0'));
 		const { stdout } = await runInProcess(['diagnose', '--import', write('copied.tar', pack('copied.json'))], dir);
-		assert.match(stdout, /^Cause: the database reached its space quota/);
+		assert.match(stdout, /^The database reached its space quota/);
 	});
 
 	it('keeps the reason of a failed read', async () => {

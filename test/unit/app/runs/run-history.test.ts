@@ -39,7 +39,7 @@ describe('Earlier runs of a cluster', () => {
 		assert.deepEqual([first.report.previous, first.earlier], [undefined, []]);
 		const second = await keep(runAt(1, filled(0.9)));
 		assert.equal(nearLimit(second)?.firstSeenAt, now + hourMs);
-		assert.match(toText(second.report), /^1\. Database fills its space quota \(.*, new\) – proved$/m);
+		assert.match(toText(second.report), /^1\. m\d: Database is filling its space quota \(.*, new\) – confirmed$/m);
 		assert.match(toText(second.report), /^Since the run 60 min ago: 3 new\.$/m);
 		assert.match(toText(first.report), /^error {2}/m);
 		await keep(runAt(2, filled(0.9)));

@@ -46,7 +46,7 @@ describe('The report on a support bundle', () => {
 		const [, line] = /in\/cluster-scoped-resources\/core\/nodes\.yaml:(\d+):1/.exec(stdout) ?? [];
 		const lines = readFileSync(join(folder, 'in/cluster-scoped-resources/core/nodes.yaml'), 'utf8').split('\n');
 		assert.match(lines.slice(Number(line), Number(line) + 5).join(), /"name": "w-1"/);
-		assert.match(stdout, /^.*w-1.*\. Not ready when collected: 1 of 2 nodes and 1 of 2 pods\./);
+		assert.match(stdout, /^.*w-1.*\.\nNot ready when collected: 1 of 2 nodes and 1 of 2 pods\./);
 		assert.match(oneLine(stdout), /The steps need access to the cluster/);
 		assert.match(stdout, /kubectl logs -n shop web --all-containers --previous/);
 		assert.equal(code, 1);
@@ -72,7 +72,7 @@ describe('The report on a support bundle', () => {
 		const folder = gather(true);
 		await runInProcess(['diagnose', '--import', 'in', '--record', 'a.json'], folder);
 		const { stdout } = await runInProcess(['inspect', 'a.json'], folder);
-		assert.match(stdout, /^.*Not ready when collected: 1 of 2 nodes and 1 of 2 pods\.[^]*a\.json \(quorum collect\)/);
+		assert.match(stdout, /^.*\nNot ready when collected: 1 of 2 nodes and 1 of 2 pods\.[^]*a\.json \(quorum collect\)/);
 	});
 
 	it('finds an alarm of etcd in a folder, with or without a log that shows no fault', async () => {
@@ -123,7 +123,7 @@ describe('The report on a support bundle', () => {
 			return runInProcess(['inspect', '.'], writeBundle(files));
 		};
 		const [current, ended] = [await inspectAt('29'), await inspectAt('20')];
-		assert.match(current.stdout, /^.*(quota|full).*Ready when collected: 1\/1 nodes\.[^]*logs\.txt:[456]:1/);
+		assert.match(current.stdout, /^.*(quota|full).*\nReady when collected: 1\/1 nodes\.[^]*logs\.txt:[456]:1/);
 		// The heartbeat of the node is a write at 19:30:00.
 		const beforeWrite = await inspectAt('29', ['10', '20', '30']);
 		assert.deepEqual([current.code, ended.code, beforeWrite.code], [1, 0, 0]);
@@ -166,7 +166,7 @@ describe('A packed support bundle', () => {
 			const { stdout } = await runInProcess(['inspect', path], folder);
 			assert.match(
 				stdout,
-				/^.*Not ready when collected: 1 of 2 nodes and 1 of 2 pods[^]*sent\/a\.tar\.xz\/in\/cluster-scoped/,
+				/^.*\nNot ready when collected: 1 of 2 nodes and 1 of 2 pods[^]*sent\/a\.tar\.xz\/in\/cluster-scoped/,
 			);
 		}
 	});

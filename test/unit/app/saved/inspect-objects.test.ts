@@ -44,7 +44,7 @@ describe('Saved objects that are not understood', () => {
 		it(`are named ${name}, and the result is not clean`, async () => {
 			const { code, text } = await inspect(files);
 			assert.match(text, /nodes\.json[.a-z]*:\d+: objects were not read/);
-			assert.doesNotMatch(text, /shows no fault/);
+			assert.doesNotMatch(text, /No fault found/);
 			assert.equal(code, 2);
 		});
 	}
@@ -71,7 +71,10 @@ describe('The report on saved objects', () => {
 		const list = json(savedList('Pod', [waiting, crashing]));
 		const line = list.split('\n').lastIndexOf('        {') + 1;
 		const { text } = await inspect({ 'a.json': list });
-		assert.match(text, new RegExp(`1\\. A container crashes.* a\\.json:${line}:1 .*2\\. No node accepts`));
+		assert.match(
+			text,
+			new RegExp(`1\\. .*: Container is crashing.* a\\.json:${line}:1 .*2\\. .*: Pods cannot be scheduled`),
+		);
 		assert.match(text, /collected at 2026-03-02T19:28:01Z or later.*Quorum assumes at least a few minutes/);
 	});
 
@@ -82,7 +85,7 @@ describe('The report on saved objects', () => {
 			'a.json': savedList('Node', [savedNode('cp-1', 'network plugin is not ready: cni config uninitialized')]),
 			'b.json': savedList('Pod', [replica('coredns', 'bbbbb', unscheduled(message))]),
 		});
-		assert.match(text, /1\. Pod network does not work.* explains [^.]*kubernetes\/pod-unschedulable/);
-		assert.doesNotMatch(text, /Cluster DNS does not work/);
+		assert.match(text, /1\. Pod network is not working.* explains [^.]*kubernetes\/pod-unschedulable/);
+		assert.doesNotMatch(text, /Cluster DNS is not working/);
 	});
 });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { setFrontEnd } from '../../../../src/base/front-end.ts';
 import { judgeRecorded } from '../../../support/judged-drills.ts';
 import { runInProcess } from '../../../support/run-in-process.ts';
 import { check } from '../../../support/upgrade-report.ts';
@@ -35,6 +36,12 @@ describe('the check of an upgrade of files', () => {
 			assert.equal(check(from, texts).answer, 'files-only');
 		});
 	}
+
+	it('links to the folder of patches that kubeadm does not remember', () => {
+		const init = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches:\n  directory: /etc/patches\n';
+		const { items } = check('1.35', { 'k.yaml': `${init}---\n${clusterOfVersion('v1.34.3', '')}` });
+		assert.equal(items.find(({ message }) => message.includes('/etc/patches')).location.line, 4);
+	});
 
 	it('finds a removed API in a manifest', () => {
 		const { errors } = check('1.25', {
@@ -82,6 +89,17 @@ describe('the check of an upgrade of a recorded cluster, with edited facts', () 
 		const before = checkCluster(`${healthy}/kubeconfig`).errors.map(({ message }) => message);
 		return checkCluster(`${healthy}/kubeconfig`, edit, texts).errors.filter(({ message }) => !before.includes(message));
 	};
+
+	it('says in one sentence how the editor can check the quorum', () => {
+		setFrontEnd('editor');
+		try {
+			const { unseen } = checkCluster(`${healthy}/kubeconfig`);
+			assert.match(unseen.join('\n'), /^The quorum of etcd\. To check it, select "Allow Access to etcd…"/m);
+			assert.doesNotMatch(unseen.join(), /Requires access to etcd/);
+		} finally {
+			setFrontEnd('commandLine');
+		}
+	});
 
 	it('finds a flag that only a pod has, with a fix for the file of the cluster', () => {
 		const edit = ({ pods }) =>

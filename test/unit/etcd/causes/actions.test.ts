@@ -209,7 +209,7 @@ describe('Members that respond are not taken for the truth', () => {
 		const old = answering(1, statusOf(1, { clusterId: 'abc', revision: 90_000 }));
 		const [cause] = causesOf({ statuses: except(statuses, 1, old) });
 		assert.equal(cause?.cause, 'etcd/own-cluster');
-		assert.match(cause.action, /^By hand: Stop all clients, and remove no member and no data yet/);
+		assert.match(cause.action, /^Stop all clients, and remove no member and no data yet/);
 	});
 });
 
@@ -245,7 +245,7 @@ describe('Independent faults', () => {
 		});
 		assert.deepEqual(
 			causes.map(({ because }) => because),
-			['m2 is not running', 'm1 has other data than the majority'],
+			['m2 is not running', 'the data on m1 differs from the majority'],
 		);
 		// One intact member is no quorum, so the other one keeps its data for now.
 		assert.match(causes[1]?.action ?? '', /Remove no member and move no data/);

@@ -61,7 +61,7 @@ describe('causes', () => {
 	it('are empty for a healthy cluster', () => {
 		assert.equal(
 			headline({}),
-			'The cluster works: 3 of 3 members are healthy. It tolerates 1 failure. No client wrote in the last 10 s.',
+			'The cluster is up: 3 of 3 members are healthy. It tolerates 1 failure. No writes in the last 10 s.',
 		);
 	});
 
@@ -86,13 +86,13 @@ describe('causes', () => {
 			linearizableReads: except(reads, 2, silent(2)),
 			peerConnections: peersWith(),
 		};
-		assert.match(headline(down), /one more failure loses quorum because m2 is not running\.$/);
+		assert.match(headline(down), /^m2 is not running.* one more failure loses quorum/);
 		const apiServer = {
 			document: 'kube-apiserver.yaml',
 			component: 'kube-apiserver',
 			flags: { 'etcd-servers': 'http://127.0.0.1:32379' },
 		};
-		assert.match(headline({ ...down, manifests: [apiServer] }), /it uses only m2, which does not respond\.$/);
+		assert.match(headline({ ...down, manifests: [apiServer] }), /it uses only m2, which is not responding\./);
 	});
 
 	it('distinguish a member that is down from one that runs', () => {
@@ -102,10 +102,10 @@ describe('causes', () => {
 			linearizableReads: except(reads, 2, hangs),
 			versions: except(factsOf().versions, 2, hangs),
 		};
-		assert.match(headline({ ...down, peerConnections: peersWith() }), /because m2 does not respond\.$/);
+		assert.match(headline({ ...down, peerConnections: peersWith() }), /^m2 is not responding\./);
 		assert.match(
 			headline({ ...down, peerConnections: peersWith({ status: 200, clusterId: 'abc' }) }),
-			/because m2 belongs to another cluster\.$/,
+			/^m2 belongs to another cluster\./,
 		);
 		const waiting = headline({ ...down, peerConnections: peersWith({ status: 200 }) });
 		assert.match(waiting, /because m2 has started, but has not joined the cluster\.$/);
@@ -117,7 +117,7 @@ describe('causes', () => {
 		const metrics = except(factsOf().metrics, 0, answering(0, metricsOf(received(10), received(90))));
 		assert.match(
 			headline({ ...down, metrics, peerConnections: peersWith() }),
-			/^The cluster works, but the client port of m2 does not respond, although the member runs\.$/,
+			/^The client port of m2 is not responding, although the member is running.* The cluster is up/,
 		);
 		const ended = { statuses: except(statuses, 2, silent(2, 'tcp', closed.message)), metrics };
 		assert.match(headline({ ...ended, peerConnections: peersWith() }), /because m2 is not running\.$/);
@@ -188,7 +188,7 @@ describe('causes', () => {
 	it('name the member that denies a connection that the others accept', () => {
 		const rejected = silent(1, 'tls', 'The server rejected the client certificate.');
 		const facts = { statuses: except(statuses, 1, rejected), linearizableReads: except(reads, 1, rejected) };
-		assert.match(headline(facts), /^The cluster works, but the TLS handshake with m1 fails\.$/);
+		assert.match(headline(facts), /^The TLS handshake with m1 fails.* The cluster is up/);
 	});
 
 	it('include a member that was left out of a restore', () => {
@@ -212,7 +212,7 @@ describe('causes', () => {
 			statuses: except(statuses, 1, silent(1)),
 			linearizableReads: except(reads, 1, silent(1)),
 		};
-		const says = /one more failure loses quorum because m1 was started with the data directory of another member\.$/;
+		const says = /^m1 was started with the data directory of another member.* one more failure loses quorum/;
 		assert.match(headline(stopped), says);
 		assert.match(
 			explained({ statuses: except(statuses, 1, answering(1, statusOf(2))) }).causes[0]?.because ?? '',
@@ -243,8 +243,8 @@ describe('causes', () => {
 			statuses: except(statuses, 2, leaderless),
 			linearizableReads: except(reads, 2, silent(2, 'etcd', 'etcdserver: request timed out')),
 		};
-		assert.match(headline({ ...facts, metrics: metrics([1]) }), /because m0 and m2 cannot connect to each other\.$/);
-		assert.match(headline({ ...facts, metrics: metrics([]) }), /because m2 is cut off from all other members\.$/);
+		assert.match(headline({ ...facts, metrics: metrics([1]) }), /^m0 and m2 cannot connect to each other\./);
+		assert.match(headline({ ...facts, metrics: metrics([]) }), /^m2 is cut off from all other members\./);
 	});
 
 	it('include voters that were added and never started, and removed ones that are still queried', () => {
@@ -266,7 +266,7 @@ describe('causes', () => {
 				linearizableReads: except(reads, 2, silent(2)),
 				memberLists: lists([m0, m1]).slice(0, 2),
 			}),
-			/because the member list does not contain 127\.0\.0\.1:32379\.$/,
+			/^The member list does not contain 127\.0\.0\.1:32379\./,
 		);
 	});
 
@@ -347,7 +347,7 @@ describe('causes', () => {
 	it('include corrupt data of one member, and an expired certificate', () => {
 		const hashes = factsOf().hashes;
 		const other = { hash: 7, hashRevision: 1000, compactRevision: 900, revision: 1000 };
-		assert.match(headline({ hashes: except(hashes, 1, answering(1, other)) }), /m1 has other data than the majority/);
+		assert.match(headline({ hashes: except(hashes, 1, answering(1, other)) }), /m1 differs from the majority/);
 		const expired = handshakeOf(1, { notAfter: '2026-08-19T00:00:00.000Z' }, { untrusted: 'CERT_HAS_EXPIRED' });
 		const refused = silent(1, 'tls', 'The server certificate is not trusted (CERT_HAS_EXPIRED).');
 		assert.match(
@@ -360,7 +360,7 @@ describe('causes', () => {
 				statuses: except(statuses, 1, refused),
 				linearizableReads: except(reads, 1, refused),
 			}),
-			/the server certificate of m1 expired on 2026-08-19/,
+			/^The server certificate of m1 expired on 2026-08-19/,
 		);
 	});
 
@@ -375,18 +375,21 @@ describe('causes', () => {
 			answering(0, metricsOf(received[0] ?? [], received[1])),
 		);
 		for (const [message, says] of [
-			['connect ECONNREFUSED 10.0.0.1:2379', /nothing listens at the client URL of m1, although the member runs/],
-			['connect ETIMEDOUT', /the client port of m1 does not respond, although the member runs/],
+			[
+				'connect ECONNREFUSED 10.0.0.1:2379',
+				/nothing is listening on the client URL of m1, although the member is running/,
+			],
+			['connect ETIMEDOUT', /the client port of m1 is not responding, although the member is running/],
 		] as const) {
 			const down = silent(1, 'tcp', message);
 			const facts = { statuses: except(statuses, 1, down), linearizableReads: except(reads, 1, down), metrics };
-			assert.match(headline(facts), says);
+			assert.match(headline(facts), new RegExp(says, 'i'));
 		}
 	});
 
 	it('do not count members that were not queried as unhealthy', () => {
 		const first = { statuses: statuses.slice(0, 1), linearizableReads: reads.slice(0, 1) };
-		assert.match(headline(first), /^The cluster works: 1 of 3 members are healthy, 2 not queried/);
+		assert.match(headline(first), /^The cluster is up: 1 of 3 members is healthy, 2 not queried/);
 	});
 
 	it('use Kubernetes facts to explain a failed member or node', () => {
@@ -406,16 +409,13 @@ describe('causes', () => {
 				'{"level":"panic","msg":"tocommit(971) is out of range [lastIndex(0)]. Was the raft log corrupted?"}',
 				/m1 has lost its data directory/,
 			],
-			[
-				'flag provided but not defined: -quota-backend-byte',
-				/m1 does not start: etcd has no flag "quota-backend-byte"/,
-			],
+			['flag provided but not defined: -quota-backend-byte', /m1 cannot start: etcd has no flag "quota-backend-byte"/],
 			['write /var/lib/etcd/member/wal/0.tmp: no space left on device', /the disk of m1 is full/],
 		] as const) {
-			assert.match(headline({ ...down, pods: listingOf(...pods), podLogs: logOf(line) }), says);
+			assert.match(headline({ ...down, pods: listingOf(...pods), podLogs: logOf(line) }), new RegExp(says, 'i'));
 		}
 		const nodes = listingOf(nodeOf('m0'), nodeOf('m1', { states: { Ready: ['Unknown', 'NodeStatusUnknown'] } }));
-		assert.match(headline({ nodes }), /the kubelet on m1 has stopped reporting/);
+		assert.match(headline({ nodes }), /^The kubelet on m1 has stopped reporting/);
 		assert.doesNotMatch(
 			headline({ nodes, pods: { ...listingOf(...pods), cached: true }, podLogs: logOf('ready') }),
 			/kubelet/,
@@ -423,7 +423,7 @@ describe('causes', () => {
 		const refused = logOf(
 			'Internal error occurred: Authorization error (user=kube-apiserver-kubelet-client, verb=get)',
 		);
-		assert.match(headline({ nodes, podLogs: refused }), /etcd or the API server on m1 does not run/);
+		assert.match(headline({ nodes, podLogs: refused }), /etcd or the API server on m1 is not running/);
 	});
 
 	it('do not report an unhealthy cluster if it rejects this connection', () => {
@@ -443,7 +443,7 @@ describe('causes', () => {
 		const kubernetes = kubernetesStateOf({ apiServerHealth, nodes: listingOf(nodeOf('m0'), nodeOf('m1')) });
 		assert.equal(
 			headlineOf({ causes: [], ...(kubernetes && { kubernetes }) }),
-			'The API server works, 2 of 2 nodes are ready.',
+			'The API server is up, and 2 of 2 nodes are ready.',
 		);
 	});
 
@@ -455,7 +455,7 @@ describe('causes', () => {
 		const { causes } = explain(diagnose(allChecks, { facts, gaps: {} }, defaultSettings, about));
 		assert.equal(
 			headlineOf({ causes, ...(kubernetes && { kubernetes }) }),
-			'The API server responds, but is not ready because it cannot reach etcd.',
+			'The API server is not ready because it cannot reach etcd.',
 		);
 	});
 
@@ -513,7 +513,7 @@ describe('causes', () => {
 			});
 			return headlineOf(explain(report));
 		};
-		assert.equal(judge(log), 'Cause: cp-2 and cp-3 are not reachable: no route to host.');
+		assert.equal(judge(log), 'cp-2 and cp-3 are not reachable: no route to host.');
 		const rejected = {
 			...group,
 			line: 'rejected connection on peer endpoint',
@@ -521,7 +521,7 @@ describe('causes', () => {
 		};
 		assert.equal(
 			judge({ ...log, groups: [rejected, group] }),
-			'Cause: the other members reject the peer certificate of this member.',
+			'The other members reject the peer certificate of this member.',
 		);
 		// The log is outdated an hour later.
 		assert.equal(judge({ ...log, last: now + 3_600_000 }), undefined);

@@ -115,19 +115,19 @@ describe('A member that crashes', () => {
 				peerConnections: [],
 			}),
 		);
-		assert.match(line, /the new member \S+ ends at each start, and has never joined/);
+		assert.match(line, /^The new member \S+ exits at each start, and has never joined/);
 		assert.match(causes[0].action, /quorum diagnose --ssh 10\.0\.0\.9.*On 10\.0\.0\.9, set/s);
 		assert.equal(report.members.length, 3);
 	});
 
 	it('has lost its vote in the first line', () => {
 		const { line } = judge({ ...endedLast(old), presence: seen({ 2: ends }) });
-		assert.equal(line, 'The cluster works, but one more failure loses quorum because m2 crashes repeatedly.');
+		assert.equal(line, 'm2 keeps crashing. The cluster is up, but one more failure loses quorum.');
 	});
 
 	it('is not simply started again', () => {
 		const { causes } = judge(endedLast(startedAt([-60, -60, -60], [0, 0, 6])));
-		assert.match(causes[0].action, /A start does not cure a crash/);
+		assert.match(causes[0].action, /Starting it does not fix the crash/);
 	});
 });
 

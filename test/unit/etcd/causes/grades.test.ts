@@ -16,18 +16,18 @@ import { headlineOf } from '../../../../src/report/headline.ts';
 const file = new URL('../../../fixtures/etcd-grades/recordings.json.br', import.meta.url);
 
 const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', says: RegExp])[] = [
-	['single-idle-disk-2s', 'now', /the disk of m0 takes 2 s for each write/],
-	['single-auth-disk-2s', 'now', /the disk of m0 takes 2 s for each write/],
-	['single-disk-8s', 'now', /the disk of m0 takes 8 s for each write/],
-	['single-disk-hangs', 'now', /the disk of m0 has finished no write in 10 s/],
-	['single-idle-disk-hangs', 'now', /the disk of m0 has finished no write in 10 s/],
-	['follower-disk-8s', 'now', /the disk of m1 takes 8 s for each write/],
-	['follower-auth-disk-hangs', 'now', /the disk of m1 has finished no write in 10 s/],
-	['follower-3.4-disk-hangs', 'now', /the disk of m1 has finished no write in 10 s/],
-	['leader-disk-2s', 'now', /the disk of m0 takes 2 s for each write/],
-	['leader-disk-hangs', 'now', /the disk of m0 has finished no write in 10 s/],
-	['follower-commit-4s', 'now', /the disk of m1 takes 4.01 s for each commit of the database/],
-	['single-commit-hangs', 'now', /m0 runs, but its database is blocked/],
+	['single-idle-disk-2s', 'now', /the disk of m0 takes 2 s per write/],
+	['single-auth-disk-2s', 'now', /the disk of m0 takes 2 s per write/],
+	['single-disk-8s', 'now', /the disk of m0 takes 8 s per write/],
+	['single-disk-hangs', 'now', /the disk of m0 has not completed a write in 10 s/],
+	['single-idle-disk-hangs', 'now', /the disk of m0 has not completed a write in 10 s/],
+	['follower-disk-8s', 'now', /the disk of m1 takes 8 s per write/],
+	['follower-auth-disk-hangs', 'now', /the disk of m1 has not completed a write in 10 s/],
+	['follower-3.4-disk-hangs', 'now', /the disk of m1 has not completed a write in 10 s/],
+	['leader-disk-2s', 'now', /the disk of m0 takes 2 s per write/],
+	['leader-disk-hangs', 'now', /the disk of m0 has not completed a write in 10 s/],
+	['follower-commit-4s', 'now', /the disk of m1 takes 4.01 s per database commit/],
+	['single-commit-hangs', 'now', /m0 is running, but its database is blocked/],
 	['follower-network-250ms', 'waits', /the network between m2 and m3 is so slow that a read takes 792 ms/],
 	['follower-network-700ms', 'waits', /the network between m0 and m1 is so slow that a read takes 1.63 s/],
 	['follower-network-3s', 'now', /the network between m0 and m1 is so slow that a read takes 4.79 s/],
@@ -44,16 +44,16 @@ const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', s
 	['follower-watched-3s', 'now', /the etcd process on m1 is short of CPU or is paused, for up to/],
 	['leader-watched-500ms', 'waits', /the etcd process on m0 is short of CPU or is paused, for up to/],
 	['two-watched-2s', 'now', /^Reads and writes fail because the etcd processes on m1 and m2 are short of CPU/],
-	['two-disks-2s', 'now', /^Reads and writes fail because the disks of m1 and m2 take 2 s for each write/],
-	['two-disks-hang', 'now', /^Reads and writes fail because the disks of m1 and m2 have finished no write/],
+	['two-disks-2s', 'now', /^Reads and writes fail because the disks of m1 and m2 take 2 s per write/],
+	['two-disks-hang', 'now', /^Reads and writes fail because the disks of m1 and m2 have not completed a write/],
 	['all-network-900ms', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
 	['all-auth-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
 	['all-3.4-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
 	['all-network-60s', 'now', /fail because m0, m1 and m2 cannot connect to each other/],
-	['peer-address-changed-busy', 'waits', /nothing listens at the peer URL that the member list has for m1/],
+	['peer-address-changed-busy', 'waits', /nothing is listening on the peer URL that the member list has for m1/],
 	['busy-leader-disk-150ms', 'waits', /the disk of the leader m2 is much slower than the others/],
-	['loss-follower-30', 'waits', /the network of rack-0 loses packets or is congested/],
-	['narrow-follower', 'now', /the network of rack-1 loses packets or is congested/],
+	['loss-follower-30', 'waits', /the network of rack-0 is losing packets or is congested/],
+	['narrow-follower', 'now', /the network of rack-1 is losing packets or is congested/],
 	['loss-peers-50', 'now', /fail because the network between rack-.* or loses too many packets/],
 ];
 
@@ -65,7 +65,7 @@ describe('The grade of a fault', () => {
 	for (const [name, urgency, says] of grades) {
 		it(`is in the first line and in the urgency (${name})`, () => {
 			const explained = explain(reportOf(name));
-			assert.match(headlineOf(explained) ?? '', says);
+			assert.match(headlineOf(explained) ?? '', new RegExp(says, 'i'));
 			assert.equal(explained.causes.every(each => canWait(each, explained)) ? 'waits' : 'now', urgency);
 		});
 	}

@@ -99,7 +99,7 @@ describe('A fault between members', () => {
 		const { headline } = judge('restart-behind-firewall', ({ peerConnections }) => {
 			peerConnections.find(({ memberName }) => memberName === 'rack-1').answer = { status: 502, program: 'nginx' };
 		});
-		assert.match(headline, /another program than etcd responds at the peer URL of rack-1/);
+		assert.match(headline, /a program other than etcd responds at the peer URL of rack-1/);
 	});
 
 	it('is a change of address or a name that does not resolve if the members respond only outside their list', () => {
@@ -116,7 +116,7 @@ describe('A fault between members', () => {
 		assert.match(listAt('192.0.2.1', 'tcp'), /at other addresses than the peer URLs in their member list/);
 		assert.match(
 			listAt('etcd-', 'dns'),
-			/waited for quorum, and this machine cannot resolve etcd-0, etcd-1 and etcd-2/,
+			/be waiting for quorum, and this machine cannot resolve etcd-0, etcd-1 and etcd-2/,
 		);
 	});
 
@@ -159,7 +159,7 @@ describe('A fault between members', () => {
 
 		it('neither starts it nor corrects an endpoint that was discovered if its peers hear it', () => {
 			const { headline, actions } = judge('sound', facts => unresolve(facts, true));
-			assert.match(headline, /the host name of rack-2 cannot be resolved/);
+			assert.match(headline, /^The host name of rack-2 cannot be resolved/);
 			assert.doesNotMatch(actions, /Correct the endpoint|Start /);
 		});
 	});

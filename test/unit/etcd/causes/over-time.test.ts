@@ -27,14 +27,14 @@ describe('A member over time', () => {
 		const { line, isUrgent, exitCode, causes } = judge({ ...back, metrics: startedAt([-60, -60, 4], [0, 0, 6]) });
 		assert.deepEqual(
 			[line, isUrgent, exitCode],
-			['The cluster works, but one more failure loses quorum because m2 crashes repeatedly.', true, 1],
+			['m2 keeps crashing. The cluster is up, but one more failure loses quorum.', true, 1],
 		);
 		assert.match(causes[0]?.action ?? '', /Find out why m2 stopped/);
 	});
 
 	it('has only restarted if it ran through the whole window', () => {
 		const { line, isUrgent, exitCode } = judge({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) });
-		assert.match(line, /^The cluster works: 3 of 3 .* Warning: m2 has restarted 6 times/);
+		assert.match(line, /^Warning: m2 has restarted 6 times.* The cluster is up: 3 of 3/);
 		assert.deepEqual([isUrgent, exitCode], [false, 0]);
 	});
 
@@ -53,7 +53,7 @@ describe('A member over time', () => {
 
 	it('needs nothing if it is back', () => {
 		const { line, isUrgent, exitCode, causes } = judge(back);
-		assert.deepEqual([line, isUrgent, exitCode], ['The cluster works, but m2 was down and is back.', false, 0]);
+		assert.deepEqual([line, isUrgent, exitCode], ['m2 was down and is back. The cluster is up.', false, 0]);
 		assert.deepEqual(
 			causes.flatMap(({ steps }) => steps.map(({ kind }) => kind)),
 			['wait'],
@@ -167,7 +167,7 @@ describe('A disk that takes 2 s for each sync', () => {
 			judge({ metrics: each(index => metricsOf(page(50), second, index)) }),
 		);
 		assert.deepEqual([present.ids, past.ids], [['etcd/slow-disk'], ['etcd/slow-disk']]);
-		assert.match(past.line, /take 2 s for each write/);
+		assert.match(past.line, /take 2 s per write/);
 		assert.deepEqual([present.exitCode, past.exitCode], [1, 0]);
 	});
 });
@@ -189,7 +189,7 @@ describe('A disk that stalls', () => {
 
 	it('comes before the elections, and shows shared storage', () => {
 		const { line, ids, isUrgent, causes } = stalls(40, 4, 1);
-		assert.match(line, /the disks of m0, m1 and m2 stall for more than 2 s at a time/);
+		assert.match(line, /^The disks of m0, m1 and m2 stall for more than 2 s at a time/);
 		assert.deepEqual([ids, isUrgent], [['etcd/slow-disk'], true]);
 		assert.match(
 			causes[0]?.evidence.join() ?? '',
@@ -200,13 +200,13 @@ describe('A disk that stalls', () => {
 	it('is found, but sets no exit code, if no stall falls into the window', () => {
 		const { line, causes, isUrgent, exitCode } = stalls(1000, 5, 0, [1]);
 		assert.deepEqual([isUrgent, exitCode, stalls(1000, 5, 1, [1]).exitCode], [false, 0, 1]);
-		assert.match(line, /the disk of m1 stalls/);
+		assert.match(line, /^The disk of m1 stalls/);
 		assert.doesNotMatch(causes[0]?.evidence.join() ?? '', /share/);
 	});
 
 	it('is named before the elections of a young process, also if no stall falls into the window', () => {
 		const { line, ids } = stalls(120, 5, 0, [1]);
-		assert.match(line, /the disk of m1 stalls/);
+		assert.match(line, /^The disk of m1 stalls/);
 		assert.deepEqual(ids, ['etcd/slow-disk']);
 	});
 

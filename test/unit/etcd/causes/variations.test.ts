@@ -73,7 +73,7 @@ describe('Different data', () => {
 		const causes = causesOf({ hashes: hashesWithOther(0), alarms: alarmOf(2, 'CORRUPT') });
 		assert.deepEqual(
 			causes.map(({ because }) => because),
-			['m0 has other data than the majority'],
+			['the data on m0 differs from the majority'],
 		);
 	});
 
@@ -192,10 +192,7 @@ describe('Two of five members', () => {
 	}
 
 	it('are not replaced if both have more data than the other three', () => {
-		assert.match(
-			causesOf(five({ revision: 90_000 }, 2))[0]?.action ?? '',
-			/^By hand: Stop all clients, and remove no member/,
-		);
+		assert.match(causesOf(five({ revision: 90_000 }, 2))[0]?.action ?? '', /^Stop all clients, and remove no member/);
 	});
 });
 
@@ -279,7 +276,7 @@ describe('A member with other data and a higher revision', () => {
 	for (const revision of [1500, 90_000]) {
 		it(`is replaced only if it was restored, if it has no more keys at revision ${revision}`, () => {
 			const { because, steps = [] } = causeOf(revision, 76) ?? {};
-			assert.equal(because, 'm0 has other data than the majority');
+			assert.equal(because, 'the data on m0 differs from the majority');
 			assert.match(steps[2]?.text ?? '', /Continue only if m0 was restored/);
 			assert.match(commandsIn(steps.slice(3)), new RegExp(`quorum member replace ${ids[0]} `));
 			assert.deepEqual(starts(steps), []);
@@ -318,7 +315,7 @@ describe('A member that accepts connections without a response', () => {
 
 	it('may wait for the others if no member list is known', () => {
 		const [first] = stepsOf({ statuses: [hung], linearizableReads: [hung], memberLists: [hung], versions: [hung] });
-		assert.match(first?.text ?? '', /may only wait for quorum.*start those that are stopped/);
+		assert.match(first?.text ?? '', /may just be waiting for quorum.*start those that are stopped/);
 	});
 
 	it('is restarted if the others have quorum', () => {
@@ -346,7 +343,7 @@ describe('A broken link', () => {
 			[cause?.because, cause?.evidence],
 			[
 				'm0 and m1 cannot connect to each other',
-				['No messages from m1 reach m0.', 'The peer URLs of m0 and m1, from here: etcd responds.'],
+				['No messages from m1 reach m0.', 'Tested the peer URLs of m0 and m1 from this machine: etcd responds.'],
 			],
 		);
 	});

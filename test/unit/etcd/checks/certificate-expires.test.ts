@@ -48,7 +48,7 @@ describe('etcd/certificate-expires', () => {
 		assert.equal(onlyFinding(check, leafUntil(6)).severity, 'error');
 		const soon = onlyFinding(check, leafUntil(29));
 		assert.equal(soon.severity, 'warning');
-		assert.match(soon.message, /expires in 29 d, on 2026-09-18/);
+		assert.match(soon.message, /expires in 29 days, on 2026-09-18/);
 		isQuiet(check, leafUntil(31));
 	});
 
@@ -75,7 +75,7 @@ describe('etcd/certificate-expires', () => {
 		isQuiet(check, leaf({ notBefore: at(-0.5), notAfter: at(0.5) }));
 		const finding = onlyFinding(check, leaf({ notBefore: at(-0.85), notAfter: at(0.15) }));
 		assert.equal(finding.severity, 'warning');
-		assert.match(finding.message, /expires in 3\.6 h.*15 % of its short/);
+		assert.match(finding.message, /expires in 3 hr.*15 % of its short/);
 		assert.equal(onlyFinding(check, leaf({ notBefore: at(-0.95), notAfter: at(0.05) })).severity, 'error');
 	});
 

@@ -26,7 +26,7 @@ describe('etcd/learner-promotion-failing', () => {
 	it('reports the failures since the process start and their reason', () => {
 		for (const facts of [watchedFacts(page(2), page(2), withLearner), watchedFacts(page(2), undefined, withLearner)]) {
 			const [finding] = findingsIn(check, facts);
-			assert.match(finding?.message ?? '', /m1.*failed 2 times since.*process started 24 h ago: learner not ready/);
+			assert.match(finding?.message ?? '', /m1.*failed 2 times since.*process started 24 hr ago: learner not ready/);
 		}
 	});
 

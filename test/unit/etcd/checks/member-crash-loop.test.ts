@@ -18,7 +18,7 @@ const day = 86_400;
 describe('Restarts that only the peers have counted', () => {
 	it('reads the lost connections that the peers counted before a recent start, which prove no crash', () => {
 		const facts = endpointFacts({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) });
-		assert.match(onlyFinding(wasDown, facts).message, /^m2 \S+ has restarted 6 times; it last started 14 s ago\.$/);
+		assert.match(onlyFinding(wasDown, facts).message, /^m2 \S+ has restarted 6 times; it last started 14 sec ago\.$/);
 		isQuiet(check, facts);
 	});
 

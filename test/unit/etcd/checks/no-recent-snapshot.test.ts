@@ -42,7 +42,7 @@ describe('etcd/no-recent-snapshot', () => {
 		];
 		const finding = onlyFinding(check, factsOf({ snapshots }));
 		assert.equal(finding.severity, 'info');
-		assert.match(finding.message, /25\.db.*is 25 h old/);
+		assert.match(finding.message, /25\.db.*is 25 hr old/);
 	});
 
 	it('reports that every file is missing', () => {

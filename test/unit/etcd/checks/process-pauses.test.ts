@@ -12,7 +12,7 @@ const times = (count: number, ms: number) => Array.from({ length: count }, () =>
 describe('etcd/process-pauses', () => {
 	it('reports a pause that is longer than an election timeout', () => {
 		const [finding] = findingsIn(check, watched({ silencesMs: [1500, 120, 1400] }));
-		assert.match(finding?.message ?? '', /^m1 \S+ answered no request for 2\.9 s of 10 s, up to 1\.5 s at a time/);
+		assert.match(finding?.message ?? '', /^m1 \S+ was unresponsive for 2\.9 s out of 10 s, up to 1\.5 s at a time/);
 	});
 
 	it('reports short pauses that take a quarter of the window', () => {

@@ -19,7 +19,7 @@ describe('etcd/proposals-failing', () => {
 
 	it('uses the average since the process start with one sample, after at least 15 minutes', () => {
 		const [finding] = findingsIn(check, watchedFacts(failed(6 * 86_400)));
-		assert.match(finding?.message ?? '', /since.*process started 24 h ago/);
+		assert.match(finding?.message ?? '', /since.*process started 24 hr ago/);
 		const young = failed(600, { process_start_time_seconds: now / 1000 - 60 });
 		assert.equal(verdictOf(check, watchedFacts(young)).kind, 'passed');
 	});

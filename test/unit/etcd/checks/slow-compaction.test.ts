@@ -15,7 +15,7 @@ describe('etcd/slow-compaction', () => {
 
 	it('reports long compactions since the process start', () => {
 		const finding = onlyFinding(check, watchedFacts(page({ 100: 3, 25600: 1 })));
-		assert.match(finding.message, /m1.*1 of 4 compactions.*since.*process started 24 h ago/);
+		assert.match(finding.message, /m1.*1 of 4 compactions.*since.*process started 24 hr ago/);
 	});
 
 	it('warns only of one in the window', () => {

@@ -18,7 +18,7 @@ describe('etcd/slow-snapshot', () => {
 			...histogram(saved, { 2.048: 2, 0.001: 50 }),
 		]);
 		const messages = findingsIn(check, watchedFacts(slow, slow)).map(({ message }) => message);
-		assert.match(messages[0] ?? '', /m1.*1 of 4 snapshots.*to receive since.*process started 24 h ago/);
+		assert.match(messages[0] ?? '', /m1.*1 of 4 snapshots.*to receive since.*process started 24 hr ago/);
 		assert.match(messages[1] ?? '', /m1.*2 of 52 snapshot/);
 	});
 

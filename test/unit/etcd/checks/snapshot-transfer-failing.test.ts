@@ -17,7 +17,7 @@ describe('etcd/snapshot-transfer-failing', () => {
 
 	it('counts failures in the window', () => {
 		const [finding] = findingsIn(check, watchedFacts(page(4, 2), page(5, 4)));
-		assert.match(finding?.message ?? '', /m1.*1 snapshots could not be sent and 2.*received in 10 s/);
+		assert.match(finding?.message ?? '', /m1.*1 snapshot could not be sent and 2.*received in 10 s/);
 	});
 
 	it('is unknown with one sample or after a restart', () => {

@@ -64,7 +64,7 @@ describe('A cluster whose API server on one node has never become ready', () => 
 
 	it('names it while it starts, and is neither healthy nor urgent', () => {
 		const { line, verdict } = judgeAfter(0.5);
-		assert.match(line, /Not ready: kube-apiserver-cp-3\.$/);
+		assert.match(line, /^Not ready: kube-apiserver-cp-3\./);
 		assert.deepEqual(verdict, ['warning', 0, false]);
 	});
 

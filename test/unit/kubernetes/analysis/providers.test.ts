@@ -82,7 +82,7 @@ describe('A managed cluster', () => {
 		it(`has the limit of ${name}`, () => {
 			const [small, near, over] = [0.5, 0.8, 1.1].map(share => diagnose(share * limit * GiB, layout));
 			assert.match(small?.text ?? '', new RegExp(`This is a managed cluster \\(${name}\\).* of ${limit}(.0)? GiB`));
-			assert.match(near?.text ?? '', /^Writes are at risk because .* (79|80) %.* The API server works\./);
+			assert.match(near?.text ?? '', /^Writes are at risk because .* (79|80) %.* The API server is up\./);
 			assert.match(over?.text ?? '', /^Writes can fail now because/);
 			assert.deepEqual([small?.code, near?.code, over?.code], [0, 0, 1]);
 		});

@@ -131,12 +131,12 @@ describe('The cause of a failing container', () => {
 		const states = { Ready: 'False', PodReadyToStartContainers: 'False' };
 		const lost = [...'abc'].map(name => failing(name, { running, states }));
 		const pods = [...lost, podOf('agent', { spec: { hostNetwork: true } })];
-		assert.match(reasonsOf({ pods }).join(), /^no pod on \S+ has got its network back$/);
+		assert.match(reasonsOf({ pods }).join(), /^no pod on \S+ has regained its network$/);
 		assert.doesNotMatch(reasonsOf({ pods: [...pods, podOf('web')] }).join(), /network/);
 		const kubeEvents = lost.map(pod =>
 			kubeEventOf('FailedCreatePodSandBox', pod, 'failed to setup network: no subnet'),
 		);
-		assert.match(reasonsOf({ pods, kubeEvents }).join(), /^the network plugin fails on/);
+		assert.match(reasonsOf({ pods, kubeEvents }).join(), /^the network plugin is failing on/);
 	});
 
 	it('says how to read the log if it was not read', () => {
@@ -216,7 +216,7 @@ describe('The cause of a failing container', () => {
 			failing('db', { meta: { labels: { app: 'db' } }, running: crashing({ reason: 'OOMKilled' }) }),
 		];
 		const podLogs = [logOf('web', 'dial tcp 10.96.0.7:5432: connect: connection refused')];
-		assert.deepEqual(reasonsOf({ pods, services: [database], podLogs }), ['a container runs out of memory']);
+		assert.deepEqual(reasonsOf({ pods, services: [database], podLogs }), ['a container is running out of memory']);
 	});
 
 	it('names a port that the Service lacks, and blames no Service for a name outside of the cluster', () => {

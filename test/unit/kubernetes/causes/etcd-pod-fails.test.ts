@@ -52,7 +52,7 @@ const cases: Readonly<Record<string, Case>> = {
 	'a start script fails with words that no rule knows': {
 		pods: [pod(0), unready(1, { running: crashing() }), pod(2)],
 		log: 'Cluster not healthy, not adding self to cluster for now',
-		first: /because store-1 keeps ending: Cluster not healthy/,
+		first: /because store-1 keeps exiting: Cluster not healthy/,
 	},
 	'a node is lost': {
 		pods: [pod(0), unready(1, { node: 'w-7' }), pod(2)],

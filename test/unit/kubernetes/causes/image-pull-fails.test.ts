@@ -71,11 +71,11 @@ describe('The cause of a failed pull', () => {
 		const kubeEvents = [failed(unknownCa, 1), failed(timeout, 9), kubeEventOf('Failed', pod, 'Error: ErrImagePull')];
 		assert.match(
 			diagnosed({ pods: [pod], kubeEvents }).headline,
-			/^Pod default\/web cannot start .* the CA of r\.example\. The API server works\.$/,
+			/^Pod default\/web cannot start .* the CA of r\.example\. The API server is up\.$/,
 		);
 		assert.match(
 			diagnosed({ pods: [pod] }).headline,
-			/the pull from r\.example fails, and no event shows why\. The API server works\.$/,
+			/the pull from r\.example fails, and no event shows why\. The API server is up\.$/,
 		);
 	});
 
@@ -96,7 +96,7 @@ describe('The cause of a failed pull', () => {
 		const { headline, causes } = diagnosed({ pods, deployments: [web(1)] });
 		assert.match(
 			headline,
-			/^Some pods of Deployment default\/web cannot start because .* pulled on w-1: .* The API server works\./,
+			/^Some pods of Deployment default\/web cannot start because .* pulled on w-1: .* The API server is up\./,
 		);
 		assert.match(causes[0]?.evidence.join(' ') ?? '', /The same image runs on w-2/);
 	});
@@ -183,7 +183,7 @@ describe('The cause of a failed pull', () => {
 		const hidden = { pods: [pod(unauthorized)], secrets: undefined };
 		assert.match(
 			diagnosed(hidden).headline,
-			/r\.example denies access \(pull secret default\/harbor\)\. The API server works\.$/,
+			/r\.example denies access \(pull secret default\/harbor\)\. The API server is up\.$/,
 		);
 		const text = 'Unable to retrieve some image pull secrets (harbor); attempting to pull the image may not succeed.';
 		const kubeEvents = [kubeEventOf('FailedToRetrieveImagePullSecret', pod(''), text)];
@@ -193,7 +193,7 @@ describe('The cause of a failed pull', () => {
 	it('names the token service if that is what fails', () => {
 		const message = `failed to authorize: failed to fetch anonymous token: Get "https://core.harbor.domain/service/token?scope=a": dial tcp: lookup core.harbor.domain: no such host`;
 		const { headline, causes } = diagnosed({ pods: [pulling('web', message)] });
-		assert.match(headline, /cannot resolve the name of core\.harbor\.domain\. The API server works\.$/);
+		assert.match(headline, /cannot resolve the name of core\.harbor\.domain\. The API server is up\.$/);
 		assert.match(causes[0]?.evidence.join(' ') ?? '', /In Harbor, its external URL/);
 	});
 

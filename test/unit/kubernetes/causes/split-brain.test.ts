@@ -29,7 +29,7 @@ describe('A restore on only one node', () => {
 			const report = judge(recordings[place]);
 			const explained = explain(report);
 			assert.match(headlineOf(explained) ?? '', /The API server on cp3 serves and accepts other data than cp1 and cp2/);
-			assert.doesNotMatch(headlineOf(explained) ?? '', /cluster works/);
+			assert.doesNotMatch(headlineOf(explained) ?? '', /cluster is up/);
 			assert.deepEqual(
 				explained.causes.map(({ cause }) => cause),
 				['kubernetes/split-brain'],

@@ -12,24 +12,24 @@ const archive = join(import.meta.dirname, '..', '..', '..', 'recordings', 'lab',
 
 const firstLines: Readonly<Record<string, RegExp>> = {
 	'controller-rbac':
-		/^Pods of 6 Deployments .* ClusterRoleBinding system:controller:replicaset-controller does not exist\. The API server works\.$/,
+		/^Pods of 6 Deployments .* ClusterRoleBinding system:controller:replicaset-controller does not exist\. The API server is up\.$/,
 	'app-etcd':
-		/^The etcd of platform\/etcd is not ready because its StatefulSet was scaled from 3 to 1.* The API server works\./,
+		/^The etcd of platform\/etcd is not ready because its StatefulSet was scaled from 3 to 1.* The API server is up\./,
 	limitrange:
-		/^6 Deployments in 3 namespaces cannot create pods because their ResourceQuotas require.* The API server works\./,
-	'policy-param': /the parameter object of its binding trusted-images-all does not exist\. The API server works\.$/,
+		/^6 Deployments in 3 namespaces cannot create pods because their ResourceQuotas require.* The API server is up\./,
+	'policy-param': /the parameter object of its binding trusted-images-all does not exist\. The API server is up\.$/,
 	'injected-container':
-		/^Pods of 6 Deployments .* the container mesh-init, which admission adds to each of them, keeps.* The API server works\./,
+		/^Pods of 6 Deployments .* the container mesh-init, which admission adds to each of them, keeps.* The API server is up\./,
 	'conversion-url':
-		/^Requests for certificates.certs.example.com .* conversion webhook fails: it refuses the connection.* The API server works\./,
-	'memory-unit': /^Pods of 6 Deployments .* their memory limit of 128m is less than 1 MiB\. The API server works\.$/,
+		/^Requests for certificates.certs.example.com .* conversion webhook fails: it refuses the connection.* The API server is up\./,
+	'memory-unit': /^Pods of 6 Deployments .* their memory limit of 128m is less than 1 MiB\. The API server is up\.$/,
 	'scheduler-lease':
-		/^Pods of 6 Deployments .* not scheduled because kube-scheduler does not handle them\. The API server works\.$/,
-	runc: /^Pods of 3 Deployments .* the kubelet on cp3 reports the same error .*runc: exec format error.* The API server works\./,
-	nfs: /^Pods of 6 Deployments .* 3 nodes report the same error for each: .*-t nfs .*Output: mount.* The API server works\./,
-	dns: /cluster DNS is down: .* keeps crashing with ".*Unknown directive 'foward'"\. The API server works\.$/,
+		/^Pods of 6 Deployments .* not scheduled because kube-scheduler is not handling them\. The API server is up\.$/,
+	runc: /^Pods of 3 Deployments .* the kubelet on cp3 reports the same error .*runc: exec format error.* The API server is up\./,
+	nfs: /^Pods of 6 Deployments .* 3 nodes report the same error for each: .*-t nfs .*Output: mount.* The API server is up\./,
+	dns: /cluster DNS is down: .* keeps crashing with ".*Unknown directive 'foward'"\. The API server is up\.$/,
 	metrics:
-		/metrics\.k8s\.io is not available: .* keeps crashing with ".*unknown flag: --kubelet-insecure-tsl"\. The API server works\.$/,
+		/metrics\.k8s\.io is not available: .* keeps crashing with ".*unknown flag: --kubelet-insecure-tsl"\. The API server is up\.$/,
 };
 
 /** CoreDNS, metrics-server and the CSI plugin were shell commands; the first two printed the error of the real program. */

@@ -58,7 +58,7 @@ describe('Logs of pods in a diagnosis', () => {
 		const pods = [...controlPlaneOf('cp-1', 'cp-2', 'cp-3'), ...proxies];
 		const causes = await causesOf(nodes, pods, { 'etcd-cp-3': refusal, 'kube-proxy-0': refusal });
 		assert.deepEqual(causes.map(({ because, steps }) => `${because}: ${steps[0]?.commands?.[0]}`).sort(), [
-			'etcd or the API server on cp-3 does not run: quorum diagnose --ssh cp-3',
+			'etcd or the API server on cp-3 is not running: quorum diagnose --ssh cp-3',
 			'the kubelet on w-1 cannot reach the API server: quorum diagnose --ssh w-1 cp-1',
 			'the kubelet on w-2 has stopped reporting: quorum diagnose --ssh w-2 cp-1',
 		]);

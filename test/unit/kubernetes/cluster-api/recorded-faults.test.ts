@@ -78,7 +78,7 @@ describe('Recordings of real Cluster API controllers', () => {
 			'no-vm': /DevMachine no-vm-cp-\w+ is not ready: VMProvisioned: WaitingForStartupTimeout/,
 			paused: /it is paused/,
 			'short-circuit': /too many are unhealthy/,
-			skew: /v1\.36\.0, which is newer than v1\.35\.0/,
+			skew: /v1\.36\.0, which is newer than the control plane \(v1\.35\.0\)/,
 		})) {
 			assert.equal(causes.filter(({ because }) => cause.test(because)).length, 1, name);
 			assert.match(rows.find(({ label }) => label.endsWith(`Cluster/${name}`))?.description ?? '', cause);
@@ -97,7 +97,7 @@ describe('Recordings of real Cluster API controllers', () => {
 		const { summary, causes } = await replay('no-vm');
 		assert.match(
 			summary,
-			/^This can be normal: Cluster default\/no-vm waits for a control plane Machine.* The API server works\./,
+			/^This can be normal: Cluster default\/no-vm waits for a control plane Machine.* The API server is up\./,
 		);
 		assert.equal(causes[0].impact, 'load');
 		assert.match(causes[0].steps[0].text, /Wait as long as this step usually takes/);

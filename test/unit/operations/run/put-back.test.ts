@@ -6,7 +6,7 @@ import { describeTrialStop } from '../../../../src/operations/changes/trial-stop
 import { canUndo, planUndo } from '../../../../src/operations/changes/undo-plan.ts';
 import { executePlan, resumePlan } from '../../../../src/operations/run/execute-plan.ts';
 import { journalOf } from '../../../../src/operations/run/plans.ts';
-import { hasUnfinishedPlan } from '../../../../src/operations/run/unfinished-plans.ts';
+import { findUnfinishedPlan } from '../../../../src/operations/run/unfinished-plans.ts';
 import { runbook } from '../../../../src/operations/runbook.ts';
 import { conditionOf, notedExecutors, planOf, stepOf, unlocked, yesHost } from '../../../support/plans.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
@@ -73,7 +73,7 @@ describe('A plan of changes', () => {
 		assert.deepEqual([end.outcome, end.reported, end.restored], ['put-back', 'etcd is down.', 2]);
 		assert.match(describeTrialStop(end).join(' '), /^The old state was put back\. The earlier changes .* stay\.$/);
 		assert.equal(runbook(journal.plan, journal).match(/\(put back\)/g)?.length, 2);
-		assert.equal(await hasUnfinishedPlan(new Set(), folder), false);
+		assert.equal(await findUnfinishedPlan(new Set(), folder), undefined);
 		await assert.rejects(resumePlan(journal.plan.id, runner, yesHost()), /cannot be resumed/);
 		assert.deepEqual(
 			planUndo(journal, 0).steps.map(({ title }) => title),

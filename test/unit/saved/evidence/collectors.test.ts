@@ -142,7 +142,7 @@ describe('a bundle of crashd', () => {
 		const { text } = await judgeBundle({ ...journal, ...other });
 		assert.match(
 			text,
-			/→ Read the end of the log of kube-scheduler\.\s+quorum diagnose --ssh 10.0.0.1 10.0.0.2\n +explains/,
+			/→ Read the end of the kube-scheduler log\.\s+quorum diagnose --ssh 10.0.0.1 10.0.0.2\n +explains/,
 		);
 	});
 
@@ -172,7 +172,7 @@ describe('the bundle of one node', () => {
 		);
 		assert.deepEqual(
 			causes.map(({ because }) => because),
-			['etcd does not start: etcd has no flag "quota-backend-byte"'],
+			['etcd cannot start: etcd has no flag "quota-backend-byte"'],
 		);
 	});
 

@@ -79,13 +79,13 @@ describe('The logs of the members of etcd that work', () => {
 		assert.deepEqual(await reasonsIn(dump({ ...both(probes(3, timeout)), cp3 })), [
 			'cp3 is cut off from all other members',
 		]);
-		assert.deepEqual(await reasonsIn(dump(both(probes(3, timeout)))), ['cp3 does not respond']);
+		assert.deepEqual(await reasonsIn(dump(both(probes(3, timeout)))), ['cp3 is not responding']);
 	});
 
 	it('do not take a frozen member, which they name only by its ID, for one that is cut off', async () => {
 		const cp3 = [etcdLine(45, 'info', 'finished scheduled compaction')];
 		const logs = { ...both(probes(3, 'net/http: TLS handshake timeout')), cp3 };
-		assert.deepEqual(await reasonsIn(dump(logs)), ['cp3 does not respond']);
+		assert.deepEqual(await reasonsIn(dump(logs)), ['cp3 is not responding']);
 	});
 
 	it('name only the connection if one member alone has the error', async () => {
@@ -127,7 +127,7 @@ describe('The logs of the members of etcd that work', () => {
 		const fields = { 'remote-member-id': 'a3', error: `Get "https://10.0.0.3:2380/version": ${otherCa}` };
 		const cp1 = [...probes(3, otherCa), etcdLine(0, 'warn', 'failed to reach the peer URL', fields)];
 		assert.deepEqual(await reasonsIn(dump({ cp1, cp2: probes(3, otherCa) })), [
-			'cp3 has a peer certificate of another CA',
+			'cp3 has a peer certificate from another CA',
 		]);
 	});
 
@@ -142,7 +142,7 @@ describe('The logs of the members of etcd that work', () => {
 
 	it('show a member whose node is gone', async () => {
 		const { causes } = await judgeBundle(dump({ ...both(probes(4, timeout)), cp3: probes(4, timeout) }));
-		assert.equal(causes[0]?.because, '10.0.0.4 does not respond');
+		assert.equal(causes[0]?.because, '10.0.0.4 is not responding');
 		assert.match(causes[0]?.evidence.join() ?? '', /No listed pod of etcd has this address/);
 	});
 

@@ -32,7 +32,7 @@ describe('A bundle without objects, in which nothing has ended', () => {
 	it('has the reason that the kubelet gives for a static pod that has no log', async () => {
 		const judge = (ages: readonly number[]) =>
 			judgeBundle(exported([...attempts(40, 0), ...ages.map(age => [age, notStarted] as const)]));
-		assert.match((await judge([5])).text, /^Cause: .*cannot run the program kube-apiservre/);
+		assert.match((await judge([5])).text, /^.*cannot run the program kube-apiservre/);
 		assert.match((await judge([35, 20, 5])).text, /^The API server on cp1 is down because .*kube-apiservre/);
 	});
 
@@ -67,7 +67,7 @@ describe('A bundle without objects, in which nothing has ended', () => {
 		const { causes } = await judgeBundle({ ...exported([]), 'cp1/pods/kube-system_etcd-cp1_1/etcd/0.log': log });
 		assert.match(
 			causes[0]?.because ?? '',
-			/^etcd has no quorum, because 10\.0\.0\.2:2380 and 10\.0\.0\.3:2380 are not reachable/,
+			/^etcd has no quorum: 10\.0\.0\.2:2380 and 10\.0\.0\.3:2380 are not reachable/,
 		);
 		assert.match(causes[0]?.action ?? '', /Recover the cluster only if a majority is lost for good/);
 	});

@@ -112,7 +112,7 @@ describe('Facts from saved objects', () => {
 		const { causes } = judge(collectSaved({ objects: [saved('v1 Node', 'a', { status: { conditions } })] }));
 		assert.deepEqual(
 			causes?.map(({ because }) => because),
-			['no network plugin works on a'],
+			['no network plugin is working on a'],
 		);
 	});
 

@@ -118,8 +118,8 @@ describe('Beside a ready application', () => {
 	it('the first line quotes the error of a command, but only points to a table', async () => {
 		const firstLine = async (...lines: string[]) =>
 			(await inspectTexts({ 'a.txt': [...pods, ...lines] })).report.summary;
-		assert.match(await firstLine('$ ssh db', 'ssh: odd trouble'), /pods\. a\.txt:5 shows: ssh: odd trouble$/);
-		assert.match(await firstLine('$ ./migrate', 'Failed: mysql -uroot -phunter2 -h db'), /-p\(removed\) -h db$/);
+		assert.match(await firstLine('$ ssh db', 'ssh: odd trouble'), /^a\.txt:5 shows: ssh: odd trouble\. Ready/);
+		assert.match(await firstLine('$ ./migrate', 'Failed: mysql -uroot -phunter2 -h db'), /-p\(removed\) -h db\. Ready/);
 		const ofTable = await firstLine('$ dbctl list', 'NAME    STATUS   LOGIN', 'admin   Failed   hunter2');
 		assert.match(ofTable, /a\.txt:5: /);
 		assert.doesNotMatch(ofTable, /hunter2|not read/);
@@ -129,6 +129,6 @@ describe('Beside a ready application', () => {
 describe('A Service whose only pod is pending', () => {
 	it('is said to have no ready pod', async () => {
 		const { report } = await inspectChanged('pending-for-half-a-minute');
-		assert.match(JSON.stringify(report), /selects 1 pods, but none of them is ready/);
+		assert.match(JSON.stringify(report), /selects 1 pod, but it is not ready/);
 	});
 });

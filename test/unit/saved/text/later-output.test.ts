@@ -124,6 +124,6 @@ describe('Saved output with only a part of the state', () => {
 			'$ etcdctl endpoint health',
 			'https://10.0.0.1:2379 is healthy: successfully committed proposal: took = 9ms',
 		);
-		assert.match(text, /What Quorum can judge shows no fault/);
+		assert.match(text, /No fault found in what Quorum could check/);
 	});
 });

@@ -88,7 +88,7 @@ describe('A list of containers in a transcript', () => {
 		const { text } = await judgeBundle({
 			'terminal.txt': [...crictlPs('Exited'), ...log],
 		});
-		assert.match(text, /first 30 s ago/);
+		assert.match(text, /first 30 sec ago/);
 	});
 
 	it('ends the fault in an earlier log only if the container has settled', async () => {

@@ -212,7 +212,7 @@ describe('a pasted description of one pod', () => {
 			'Unable to attach or mount volumes: unmounted volumes=[data logs], unattached volumes=[data logs token]: timed out waiting for the condition',
 		);
 		const reasonsOf = async (...lines: string[]) => explain(await explained(...lines)).causes.map(each => each.because);
-		assert.deepEqual(await reasonsOf(...timeout), ['the kubelet times out while it waits for the mount of data, logs']);
+		assert.deepEqual(await reasonsOf(...timeout), ['the kubelet times out while mounting the volumes data, logs']);
 		const failed = '  Warning  FailedMount  40s  kubelet  MountVolume.SetUp failed for volume "data" : bad option';
 		assert.deepEqual(await reasonsOf(...timeout, failed), ['the volume data cannot be mounted: bad option']);
 	});

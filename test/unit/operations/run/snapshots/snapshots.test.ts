@@ -175,7 +175,7 @@ describe('The snapshot catalog', () => {
 			}
 			return database;
 		});
-		await assert.rejects(verify(path), /problems\): The page has type/);
+		await assert.rejects(verify(path), /1 problem\): The page has type/);
 		assert.deepEqual(await allSnapshots(folder), []);
 	});
 
@@ -213,7 +213,7 @@ describe('The snapshot catalog', () => {
 			await addToCatalogue(folder, { ...record, cluster, takenAt: 1, path, verifiedAt: Date.now() + 1000 });
 		}
 		const prune = { kind: 'file', operation: 'prune-snapshots', folder, clusterId: 'c1', keep: 1 } as const;
-		assert.match((await fileExecutor(folder).act(prune, run)) ?? '', /^1 snapshots deleted, 1 kept\..*: other\.db\.$/);
+		assert.match((await fileExecutor(folder).act(prune, run)) ?? '', /^1 snapshot deleted, 1 kept\..*: other\.db\.$/);
 		assert.ok(!existsSync(join(folder, 'prod.db')) && existsSync(join(folder, 'other.db')));
 	});
 
