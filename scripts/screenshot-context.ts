@@ -23,8 +23,14 @@ const quotaBytes = 192 * MiB;
 const otherApiServers = ['apiserver-cp-2', 'apiserver-cp-3'];
 const churn = { valueBytes: 64 * 1024, keys: 256, prefix: 'churn' };
 
-/** A real API server on three real members, one of which nears its quota. No kubelet runs: nodes and pods are only objects. */
-export async function startContext(): Promise<Scene> {
+export interface ContextScene extends Scene {
+	readonly server: KubeApiServer;
+	readonly kubelet: KubeletDouble;
+	readonly kubeconfig: string;
+}
+
+/** A real API server on three real members. No kubelet runs: nodes and pods are only objects. */
+export async function startContext(prepare?: (server: KubeApiServer) => Promise<void>): Promise<ContextScene> {
 	const names = ['cp-1', 'cp-2', 'cp-3'];
 	const server = await startKubeApiServer({
 		minor: '1.36',
@@ -35,18 +41,48 @@ export async function startContext(): Promise<Scene> {
 	const close = () => kubelet.close().finally(() => server.close());
 	try {
 		await createObjects(server, kubelet);
-		await etcd.fill({ bytes: 150 * MiB, ...churn });
-		await etcd.etcdctl(['compact', await etcd.revision(), '--physical']);
-		for (const index of [0, 1]) {
-			await etcd.etcdctl(['defrag', '--command-timeout=60s'], { endpoint: etcd.member(index).clientUrl });
-		}
+		await prepare?.(server);
 	} catch (error) {
 		await close();
 		throw error;
 	}
 	const files = { caFile: etcd.tls?.ca, certFile: etcd.tls?.cert, keyFile: etcd.tls?.key };
 	const settings = { 'quorum.route': 'direct', 'quorum.etcdCertificates': { prod: files } };
-	return { etcd, kubeconfig: server.kubeconfig({ name: 'prod' }), settings, play: () => play(server), close };
+	return { etcd, server, kubelet, kubeconfig: server.kubeconfig({ name: 'prod' }), settings, close };
+}
+
+/** One member nears its quota. */
+export async function startFullContext(): Promise<Scene> {
+	const scene = await startContext(async ({ etcd }) => {
+		await etcd.fill({ bytes: 150 * MiB, ...churn });
+		await etcd.etcdctl(['compact', await etcd.revision(), '--physical']);
+		for (const index of [0, 1]) {
+			await etcd.etcdctl(['defrag', '--command-timeout=60s'], { endpoint: etcd.member(index).clientUrl });
+		}
+	});
+	return { ...scene, play: () => play(scene.server) };
+}
+
+/** Writes what the node controller would. */
+export async function stopWorker(server: KubeApiServer): Promise<void> {
+	const lastTransitionTime = new Date().toISOString().replace(/\.\d+/, '');
+	const conditions = [{ type: 'Ready', status: 'Unknown', reason: 'NodeStatusUnknown', lastTransitionTime }];
+	await server.request('PATCH', '/api/v1/nodes/worker-2/status', { status: { conditions } });
+}
+
+/** Adds a pod of the Deployment `cart` that needs a missing ConfigMap. */
+export async function failDeployment(server: KubeApiServer): Promise<void> {
+	const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'cart-7dcdcf9d77', uid: 'cart', controller: true };
+	const waiting = { reason: 'CreateContainerConfigError', message: 'configmap "prices" not found' };
+	const pod = podOf(`${owner.name}-c5t6p`, {
+		node: 'worker-1',
+		phase: 'Pending',
+		meta: { labels: { 'pod-template-hash': '7dcdcf9d77' }, ownerReferences: [owner] },
+		container: { envFrom: [{ configMapRef: { name: 'prices' } }] },
+		states: { Ready: 'False' },
+		running: { ready: false, state: { waiting } },
+	});
+	await new KubeStage(server).put([['pods', [pod]]]);
 }
 
 async function createObjects(server: KubeApiServer, kubelet: KubeletDouble): Promise<void> {
@@ -59,7 +95,9 @@ async function createObjects(server: KubeApiServer, kubelet: KubeletDouble): Pro
 	const nodes = names.map((name, index) =>
 		(index < members.length ? controlPlaneNodeOf : nodeOf)(name, { status, spec: { podCIDR: `10.244.${index}.0/24` } }),
 	);
-	const pods: KubeObject[] = [podOf('web', { node: 'worker-1' })];
+	const pods: KubeObject[] = [
+		podOf('web', { node: 'worker-1', container: { resources: { limits: { memory: '256Mi' } } } }),
+	];
 	for (const { name, clientUrl, metricsUrl = '', binaries } of members) {
 		const flags = {
 			'advertise-client-urls': clientUrl,

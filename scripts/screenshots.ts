@@ -6,14 +6,16 @@ import { startCluster, type Cluster } from '../test/support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
 import { demo, startDemoCluster } from './demo/cluster.ts';
 import { writeDemoWorkspace } from './demo/workspace.ts';
-import { startContext, type Scene } from './screenshot-context.ts';
+import { failDeployment, startContext, startFullContext, stopWorker, type Scene } from './screenshot-context.ts';
 
 /**
  * Diagnoses real clusters in a real window, and saves `out/screenshots/STATE-LOOK.png` for a review of the design. Fails if
  * axe-core finds a violation in any theme. Arguments select states. Build first.
  */
 const states: Readonly<Record<string, () => Promise<Cluster | Scene>>> = {
-	context: startContext,
+	context: startFullContext,
+	'dead-worker': () => startContext(stopWorker),
+	'failing-deployment': () => startContext(failDeployment),
 	healthy: () => startMembers(3),
 	warnings: startDemoCluster,
 	'lost-quorum': () => startAndKill(2),
@@ -107,7 +109,7 @@ for (const state of chosen.length > 0 ? chosen : Object.keys(states)) {
 	const scene: Scene = 'etcd' in started ? started : { etcd: started, close: () => started.close() };
 	try {
 		await capture(state, scene, '');
-		if (!scene.play) await capture(state, scene, 'zh-cn');
+		if (scene.kubeconfig === undefined) await capture(state, scene, 'zh-cn');
 	} finally {
 		await scene.close();
 	}
