@@ -108,7 +108,7 @@ describe('causes', () => {
 			/^m2 belongs to another cluster\./,
 		);
 		const waiting = headline({ ...down, peerConnections: peersWith({ status: 200 }) });
-		assert.match(waiting, /because m2 has started, but has not joined the cluster\.$/);
+		assert.match(waiting, /^m2 has started, but has not joined the cluster\./);
 		const received = (value: number) => [
 			...samplesOf(),
 			{ name: 'etcd_network_peer_received_bytes_total', labels: { From: ids[2] ?? '' }, value },
@@ -120,9 +120,9 @@ describe('causes', () => {
 			/^The client port of m2 is not responding, although the member is running.* The cluster is up/,
 		);
 		const ended = { statuses: except(statuses, 2, silent(2, 'tcp', closed.message)), metrics };
-		assert.match(headline({ ...ended, peerConnections: peersWith() }), /because m2 is not running\.$/);
+		assert.match(headline({ ...ended, peerConnections: peersWith() }), /^m2 is not running\./);
 		const unresolved = { statuses: except(statuses, 2, silent(2, 'dns', 'getaddrinfo ENOTFOUND')) };
-		assert.match(headline(unresolved), /because the host name of m2 cannot be resolved\.$/);
+		assert.match(headline(unresolved), /^The host name of m2 cannot be resolved\./);
 	});
 
 	it('do not claim an outage if the queried members cannot show it', () => {
