@@ -40,6 +40,7 @@ export type StateQuestion =
 	| 'pod'
 	| 'journal'
 	| 'data'
+	| 'mounting'
 	| 'sqlite'
 	| 'glob'
 	| 'disk'
@@ -84,14 +85,21 @@ export class HostFacts {
 	}
 }
 
-/** The value is in base64. One plain word can also stand between colons, which saves the host a program. */
+/** The value is in base64. Lines can also stand between colons, with escapes as in a URL, which saves the host a program. */
 function parseEntry(line: string): Entry[] {
-	const [, kind, subject = '', word, base64 = ''] =
-		/^(\w+)(?: (.*))?\t(?::([\w./-]*):|([A-Za-z\d+/]*={0,2}))$/.exec(line) ?? [];
-	if (kind === undefined || base64.length % 4 !== 0) {
-		return [];
+	const tab = line.lastIndexOf('\t');
+	const [, kind, subject = ''] = /^(\w+)(?: (.*))?\t$/.exec(line.slice(0, tab + 1)) ?? [];
+	const text = kind === undefined ? undefined : parseValue(line.slice(tab + 1));
+	return kind === undefined || text === undefined ? [] : [{ kind, subject, text }];
+}
+
+/** Undefined if it is cut off. */
+function parseValue(value: string): string | undefined {
+	if (value === '::' || (value.startsWith(':') && value.endsWith('%0A:'))) {
+		const text = value.slice(1, -1).replace(/%(?:0[9AD]|25)/g, escape => decodeURIComponent(escape));
+		return text.replace(/^\uFEFF/, '');
 	}
-	return [{ kind, subject, text: word === undefined ? decode(base64) : `${word}\n` }];
+	return value.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(value) ? decode(value) : undefined;
 }
 
 const fileKinds = ['file', 'config', 'environment'];
@@ -121,7 +129,7 @@ function replaceTexts(entry: Entry, texts: ReadonlyMap<string, string>): Entry {
 	return isFile ? { ...entry, text: texts.get(entry.subject) ?? entry.text } : entry;
 }
 
-/** `Uint8Array.from` takes ten times as long as this loop, and each round of questions decodes the logs again. */
+/** `Uint8Array.from` takes ten times as long as this loop, and each round of questions decodes the answers again. */
 function decode(base64: string): string {
 	const binary = atob(base64);
 	const bytes = new Uint8Array(binary.length);

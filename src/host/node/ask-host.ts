@@ -80,7 +80,7 @@ export async function askHost<T>(
 		const late = quick.length > 0 && !hasRetried ? new HostFacts(answers).all('late') : [];
 		if (late.length > 0) {
 			hasRetried = true;
-			answers = `${await ask(late.map(({ subject }) => subject))}\n${answers.replace(/^late .*$/gm, '')}`;
+			answers = `${await ask(late.map(({ subject }) => subject))}\n${answers.replace(/\nlate .*/g, '')}`;
 		}
 		output += answers;
 	}

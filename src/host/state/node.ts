@@ -105,6 +105,7 @@ function nameDistribution({ kubelet }: Layout, etcdUnit: HostComponent | undefin
 
 export function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undefined {
 	const answer = facts.ask('data', path);
+	facts.ask('mounting', 'host');
 	const { exists, bytes, wal, created, snapshots } = fieldsOf(answer);
 	const createdAt = (numberOf(created) ?? 0) * 1000 || undefined;
 	return answer === undefined || facts.get('denied', path) !== undefined

@@ -11,12 +11,33 @@ import { membersCase } from './stored-members.ts';
 const listEtcdUnits = `systemctl list-units --all --plain --no-legend '*etcd*.service' | cut -d ' ' -f 1
 grep -lsE '^ExecStart=[^ ]*/etcd( |$)' /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service`;
 
+/** The start of a program of awk, whose `send` adds a line to a value of `HostFacts`. */
+const sending = String.raw`
+function send(line) { gsub(/%/, "%25", line); gsub(/\t/, "%09", line); gsub(/\r/, "%0D", line); printf "%s%%0A", line }`;
+
 /** Keeps the lines of a text, without private keys and logins in URLs. */
-const filter = String.raw`
+const filter = String.raw`${sending}
 /-----BEGIN .*PRIVATE KEY/ { key = 120 }
-key > 0 { key = /-----END / ? 0 : key - 1; match($0, /^[ \t]*/); print substr($0, 1, RLENGTH) "(removed)"; next }
+key > 0 { key = /-----END / ? 0 : key - 1; match($0, /^[ \t]*/); send(substr($0, 1, RLENGTH) "(removed)"); next }
 { gsub(/:\/\/[^ "\/]*:[^ "]*@/, "://"); gsub(/https:\/\/[A-Za-z0-9._~%+=-]+@/, "https://"); gsub(/http:\/\/[A-Za-z0-9._~%+=-]+@/, "http://"); gsub(/LS0tLS1CRUdJTi[A-Za-z0-9+\/=]*/, "(removed)") }
-{ print }`;
+{ send($0) }`;
+
+/** Keeps only certificates. */
+const certificateFilter = String.raw`${sending}
+{ gsub(/\r/, "") }
+/^-----BEGIN/ { on = /^-----BEGIN CERTIFICATE-----$/ }
+on && /^(-----.*-----|[A-Za-z0-9+\/=]+)$/ { send($0) }
+/^-----END/ { on = 0 }`;
+
+/** Prints the first value of each of these fields of a kubeconfig, one in each line. */
+const kubeconfigFields = String.raw`
+BEGIN { count = split("server certificate-authority client-certificate client-key certificate-authority-data client-certificate-data client-key-data", names) }
+{
+	for (n = 1; n <= count; n++) {
+		if (!(n in values) && sub("^[ -]*\"*" names[n] "\"*: *[\"\047]*", "")) { sub("[\"\047, \r].*", ""); values[n] = $0; next }
+	}
+}
+END { for (n = 1; n <= count; n++) print values[n] }`;
 
 /**
  * Answers one question. Arguments: the seconds that a client may wait, the kind of question, and its subject. Read-only.
@@ -28,15 +49,20 @@ const answerScript = (isExact: boolean): string => String.raw`
 ${putFunction}
 [ -z "$QUORUM_UNWRAPPED" ] || put() { printf '%s\t' "$1"; base64 -w 0; echo; }
 exact=${isExact ? 'yes' : ''}; limit=$1; kind=$2; p=$3; q="$2 $3"
-clean() { awk '${filter}'; }
-settings() { if [ -n "$exact" ]; then cat; else clean; fi; }
+lines() { printf '%s\t:' "$1"; awk "$2"; echo :; }
+clean() { lines "$1" '${filter}'; }
+blocks() { lines "$1" '${certificateFilter}'; }
+settings() { if [ -n "$exact" ]; then put "$1"; else clean "$1"; fi; }
 has() { command -v "$1" >/dev/null; }
-say() { case $2 in *[!A-Za-z0-9_./-]*) printf '%s\n' "$2" | put "$1" ;; *) printf '%s\t:%s:\n' "$1" "$2" ;; esac; }
+say() { case $2 in *[!\ -~]* | *%*) printf '%s\n' "$2" | put "$1" ;; *) printf '%s\t:%s%%0A:\n' "$1" "$2" ;; esac; }
 denied() { printf 'denied %s\t\n' "$1"; }
-modified() { say "modified $1" "$(stat -L -c %Y "$1")"; }
-hidden() {
+modified() { printf 'modified %s\t' "$1"; stat -L -c :%Y%%0A: "$1" || echo; }
+nearest() {
 	d=$1
-	while [ ! -e "$d" ] && [ "$d" != . ]; do d=$(dirname -- "$d"); done
+	while [ ! -e "$d" ] && [ "$d" != . ]; do case $d in ?*/*) d=${'$'}{d%/*} ;; /?*) d=/ ;; *) d=. ;; esac; done
+}
+hidden() {
+	nearest "$1"
 	[ "$d" != "$1" ] && [ -d "$d" ] && [ ! -x "$d" ]
 }
 readable() {
@@ -46,20 +72,18 @@ readable() {
 file() {
 	readable "$2" && [ -f "$2" ] || return 0
 	[ -z "$exact" ] || head -c 1048576 "$2" >/dev/null || { denied "$2"; return; }
-	head -c 1048576 "$2" | settings | put "$1 $2"
+	head -c 1048576 "$2" | settings "$1 $2"
 	modified "$2"
 }
-blocks() { head -c 1048576 | awk '{ gsub(/\r/, "") } /^-----BEGIN/ { on = /^-----BEGIN CERTIFICATE-----$/ } on && /^(-----.*-----|[A-Za-z0-9+\/=]+)$/; /^-----END/ { on = 0 }'; }
 certificate() {
 	readable "$1" && [ -f "$1" ] || return 0
-	blocks <"$1" | put "certificate $1"
+	head -c 1048576 <"$1" | blocks "certificate $1"
 	modified "$1"
 }
 certified() { SSL_CERT_FILE=/dev/null openssl x509 -pubkey -noout; }
 public() { openssl pkey -pubout -passin pass:; }
 compare() { if [ -z "$1" ] || ! has openssl; then echo unknown; elif [ "$1" = "$2" ]; then echo matches; else echo differs; fi; }
-field() { awk -v key="^[ -]*\"*$1\"*: *[\"']*" -v rest="[\"', \r].*" 'sub(key, "") { sub(rest, ""); print; exit }' <"$p"; }
-ending() { tail -n "$1" | tail -c 262144 | clean; }
+ending() { tail -n "$1" | tail -c 262144 | clean "$2"; }
 thinned() { awk '{ all[NR] = $0; gsub(/[0-9a-f]+/, ""); key[NR] = $0; left[$0]++ } END { for (n = 1; n <= NR; n++) { k = left[key[n]]--; while (k > 16 && k % 2 == 0) k /= 2; if (!seen[key[n]]++ || left[key[n]] < 10 || k == 16) print all[n] } }'; }
 silent() { [ -d /run/systemd/system ] && ! systemctl show -p Version >/dev/null; }
 unitfiles() {
@@ -80,10 +104,10 @@ ${membersCase}
 ${accessCase}
 ${isExact ? planCases : ''}
 survey)
-	uname -n | put hostname
-	id -u | put user
-	date +%s.%N | put now
-	grep '^btime' /proc/stat | put boot
+	say hostname "$(uname -n)"
+	say user "$(id -u)"
+	say now "$(date +%s.%N)"
+	say boot "$(grep '^btime' /proc/stat)"
 	cat /proc/[0-9]*/stat | put processes
 	has systemctl && {
 		${listEtcdUnits}
@@ -100,15 +124,15 @@ survey)
 	out=$(dmesg) && printf '%s\n' "$out" | grep 'Killed process' | tail -n 100 | put kills ;;
 service)
 	has systemctl || exit 0
-	unit=$(systemctl cat -- "$p") || { [ -z "$exact" ] && silent && unit=$(unitfiles); } || exit 0
-	printf '%s\n' "$unit" | settings | put "$q"
+	unit=$(systemctl cat -- "$p") || { [ -z "$exact" ] && unit=$(unitfiles) && silent; } || exit 0
+	printf '%s\n' "$unit" | settings "$q"
 	{
 		echo "Active=$(systemctl is-active -- "$p")"
 		echo "Enabled=$(systemctl is-enabled -- "$p")"
 		systemctl show -p Result -p ExecMainStatus -p NRestarts -p MainPID -- "$p"
 	} | put "state $p" ;;
 process)
-	tr '\0' '\n' <"/proc/$p/cmdline" | settings | put "$q"
+	tr '\0' '\n' <"/proc/$p/cmdline" | settings "$q"
 	[ ! -e "/proc/$p/ns/net" ] || [ "/proc/$p/ns/net" -ef /proc/self/ns/net ] || say "nested $p" yes ;;
 descriptors) [ ! -r "/proc/$p/fd" ] || { ls "/proc/$p/fd" | wc -l; grep 'open files' "/proc/$p/limits"; } | put "$q" ;;
 pod) grep -lF "pod$p" /proc/[0-9]*/cgroup | cut -d / -f 3 | put "$q" ;;
@@ -133,15 +157,16 @@ pair)
 	say "$q" $r ;;
 kubeconfig)
 	readable "$p" && [ -f "$p" ] || exit 0
-	for n in server certificate-authority client-certificate client-key; do echo "$n=$(field $n)"; done | clean | put "$q"
-	modified "$p"
-	field certificate-authority-data | base64 -d | blocks | put "authority $p"
-	own=$(field client-certificate-data)
-	[ -n "$own" ] || exit 0
-	own=$(echo "$own" | base64 -d | blocks)
-	say "embedded $p" "$own"
-	key=$(field client-key-data)
-	[ -z "$key" ] || say "paired $p" "$(compare "$(echo "$own" | certified)" "$(echo "$key" | base64 -d | public)")" ;;
+	awk '${kubeconfigFields}' <"$p" | {
+		read -r server; read -r authority; read -r cert; read -r key; read -r trusted; read -r own; read -r secret
+		printf '%s\n' "server=$server" "certificate-authority=$authority" "client-certificate=$cert" "client-key=$key" | clean "$q"
+		modified "$p"
+		echo "$trusted" | base64 -d | blocks "authority $p"
+		[ -n "$own" ] || exit 0
+		own=$(echo "$own" | base64 -d)
+		printf '%s\n' "$own" | blocks "embedded $p"
+		[ -z "$secret" ] || say "paired $p" "$(compare "$(printf '%s\n' "$own" | certified)" "$(echo "$secret" | base64 -d | public)")"
+	} ;;
 podlog)
 	readable /var/log/pods || exit 0
 	f=$(ls -td /var/log/pods/"$p"_*/*/*.log | head -n 1)
@@ -150,9 +175,12 @@ podlog)
 	readable "$f" || exit 0
 	say "$q" "$f"
 	modified "$f"
-	for g in $(ls -tr "$d" | grep -E '^[0-9]+\.log$' | tail -n 10); do echo "$(head -c 40 "$d/$g" | head -n 1 | cut -d ' ' -f 1) $(stat -L -c %Y "$d/$g")"; done | put "runs $f"
-	ending 300 <"$f" | put "lines $f"
-	[ ! -f "$d/$((n - 1)).log" ] || ending 300 <"$d/$((n - 1)).log" | put "previous $f" ;;
+	for g in $(ls -tr "$d" | grep -E '^[0-9]+\.log$' | tail -n 10); do
+		head -c 40 "$d/$g" | { read -r first _; printf '%s ' "$first"; }
+		stat -L -c %Y "$d/$g" || echo
+	done | put "runs $f"
+	ending 300 "lines $f" <"$f"
+	[ ! -f "$d/$((n - 1)).log" ] || ending 300 "previous $f" <"$d/$((n - 1)).log" ;;
 journal)
 	case $p in
 	/*) out= path=$p ;;
@@ -165,11 +193,10 @@ journal)
 		modified "$f"
 	fi
 	say "$q" "$f"
-	printf '%s\n' "$out" | thinned | ending 500 | put "lines $f" ;;
+	printf '%s\n' "$out" | thinned | ending 500 "lines $f" ;;
 data)
 	if hidden "$p/member/wal/x"; then denied "$p"; fi
 	readlink -f "$p" | put "resolved $p"
-	${mountsScript}
 	{
 		[ ! -d "$p" ] || echo exists=yes
 		echo "bytes=$(stat -L -c %s "$p/member/snap/db")"
@@ -177,9 +204,10 @@ data)
 		echo "created=$(stat -L -c %W "$p/member")"
 		echo "snapshots=$(cd "$p" && stat -c %n:%s quorum-snapshot-* | head -n 100 | tr '\n' /)"
 	} | put "$q" ;;
+mounting) ${mountsScript} ;;
 disk)
-	while [ ! -e "$p" ] && [ "$p" != . ]; do p=$(dirname -- "$p"); done
-	out=$(df -Pk "$p") && { echo "$out" | tail -n 1; df -Pi "$p" | tail -n 1; } | put "$q" ;;
+	nearest "$p"
+	out=$(df -Pk "$d") && { echo "$out" | tail -n 1; df -Pi "$d" | tail -n 1; } | put "$q" ;;
 clock) timedatectl show -p NTPSynchronized | put "$q" ;;
 resolve) has getent && getent ahosts "$p" | put "$q" ;;
 health)
@@ -196,7 +224,7 @@ cri)
 		out=$(timeout "$limit" ctr -a "$p" plugins ls 2>&1); code=$?
 		[ $code != 0 ] || { out=$(echo "$out" | grep -w cri); list=$(ctr -a "$p" -n k8s.io images ls -q) && say "images $p" "$list"; }
 	else exit 0; fi
-	printf '%s\n%s\n' "$code" "$out" | clean | put "$q" ;;
+	printf '%s\n%s\n' "$code" "$out" | clean "$q" ;;
 esac
 exit 0
 `;
@@ -210,25 +238,33 @@ export const stateAnswerScript = answerScript(false);
 export const exactAnswerScript = answerScript(true);
 
 /**
- * Answers questions in parallel, each with a time limit. Arguments: `stateAnswerScript`, the limit in seconds, and the questions.
- * Each step of the pipeline prints its answer when the step before it has ended, so lines do not mix and no file is needed.
+ * Each step of the pipeline prints its answer when the step before it has ended, so lines do not mix and no file is needed. TERM
+ * ends the answers that still run, and the steps outlive it.
+ */
+const answerAll = String.raw`
+step() {
+	trap : TERM
+	out=$(answer "$limit" "${'$'}{1%% *}" "${'$'}{1#* }" </dev/null 3>&-) || late=yes
+	trap "" TERM
+	read -r _
+	printf "%s\nasked %s\t\n" "$out" "$1" >&3
+	[ -z "$late" ] || printf "late %s\t\n" "$1" >&3
+}
+limit=$1 late= pipeline=: n=0; shift
+while [ $n -lt $# ]; do n=$((n + 1)); pipeline="$pipeline | step \"${'\\$'}{$n}\""; done
+trap "trap : TERM; kill -TERM -$$" TERM
+eval "$pipeline &"
+wait; wait`;
+
+/**
+ * Answers questions in parallel, within one time limit. Arguments: `stateAnswerScript`, the limit in seconds, and the questions.
+ * The `timeout` of BusyBox signals only its child, which therefore has a process group of its own.
  */
 export const stateScript = String.raw`
 export LC_ALL=C
-command -v timeout >/dev/null || { echo 'timeout: not found' >&2; exit 127; }
+for tool in timeout setsid; do command -v $tool >/dev/null || { echo "$tool: not found" >&2; exit 127; }; done
 script=$1; limit=$2; shift 2
 export QUORUM_UNWRAPPED="$(echo | base64 -w 0 2>/dev/null)"
-all() {
-	[ $# -gt 0 ] || return 0
-	q=$1; shift
-	all "$@" | {
-		out=$(timeout -s KILL $((limit + 1)) sh -c "$script" sh "$limit" "${'$'}{q%% *}" "${'$'}{q#* }" </dev/null 3>&-) || late=yes
-		read -r _
-		printf '%s\nasked %s\t\n' "$out" "$q" >&3
-		[ -z "$late" ] || printf 'late %s\t\n' "$q" >&3
-	}
-}
-late=
-all "$@" 3>&1 2>/dev/null
+timeout $((limit + 1)) setsid sh -c "answer() { $script }"'${answerAll}' sh "$limit" "$@" 3>&1 2>/dev/null
 exit 0
 `;

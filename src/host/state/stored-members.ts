@@ -46,7 +46,7 @@ BEGIN {
 /** The case of `stateAnswerScript` for the question `members`. */
 export const membersCase = String.raw`members)
 	readable "$p" && [ -f "$p" ] || exit 0
-	db=$p awk '${walk}' | clean | put "$q" ;;`;
+	db=$p awk '${walk}' | clean "$q" ;;`;
 
 /** The member list in a database of etcd. Undefined if it could not be read completely. */
 export function readStoredMembers(facts: HostFacts, database: string): Member[] | undefined {

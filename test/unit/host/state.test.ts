@@ -11,6 +11,7 @@ import { staticPodsOf } from '../../../src/host/state/components.ts';
 import { machineOf } from '../../../src/host/state/machine.ts';
 import { stateAnswerScript, stateScript } from '../../../src/host/state/scripts.ts';
 import { makeSelfSignedCertificate } from '../../../src/net/client-certificate.ts';
+import { makeTempDir } from '../../support/temp-dir.ts';
 
 const factsOf = (entries: Readonly<Record<string, string>>): HostFacts =>
 	new HostFacts(
@@ -93,7 +94,7 @@ describe('the components of a host', () => {
 		const sent = output
 			.split('\n')
 			.map(line => line.split('\t')[1] ?? '')
-			.map(value => (value.startsWith(':') ? value : atob(value)))
+			.map(value => (value.startsWith(':') ? decodeURIComponent(value) : atob(value)))
 			.join('\n');
 		for (const secret of [
 			'hunter2',
@@ -120,6 +121,27 @@ describe('the components of a host', () => {
 			paths.map((path, index) => facts.get('config', path) === texts[index]),
 			paths.map(() => true),
 		);
+	});
+
+	it('sends a text unchanged, also if it looks like answers', async () => {
+		const text = 'a\t100%0A:\r\nlate found /\t\n\u2028late é %25\n\n';
+		const facts = new HostFacts(await ask(`config ${write('odd', text)}`));
+		assert.deepEqual([facts.get('config'), facts.all('late')], [text, []]);
+	});
+
+	it('loses only the answer that hangs', () => {
+		const bin = makeTempDir('bin');
+		// A double of a df that waits for a hung volume.
+		writeFileSync(`${bin}/df`, '#!/bin/sh\nsleep 30\n', { mode: 0o755 });
+		const questions = [`found ${folder}`, 'disk /', `config ${write('beside', 'text\n')}`];
+		const output = execFileSync('sh', ['-c', stateScript, 'sh', stateAnswerScript, '1', ...questions], {
+			env: { PATH: `${bin}:${process.env.PATH}` },
+			encoding: 'utf8',
+			timeout: 8000,
+		});
+		const facts = new HostFacts(output);
+		assert.deepEqual([facts.get('found'), facts.get('config')], ['folder\n', 'text\n']);
+		assert.deepEqual([facts.all('asked').length, facts.all('late').map(({ subject }) => subject)], [3, ['disk /']]);
 	});
 
 	it('waits for all hung endpoints at once', async () => {
