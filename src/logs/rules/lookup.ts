@@ -1,6 +1,7 @@
-import { listRequiredTexts } from '../../base/formats/required-text.ts';
+import { once } from '../../base/memoize.ts';
 import type { KnownLine } from '../tally/line-reader.ts';
 import { logRules } from './index.ts';
+import { createPatternFilter } from './pattern-filter.ts';
 import type { Counting, Explanation, LogRule } from './rule.ts';
 import { findTopic } from './topics.ts';
 
@@ -15,29 +16,19 @@ interface Found<Rule> {
 interface Entry<Rule = LogRule> {
 	readonly rule: Rule;
 	readonly pattern: RegExp;
-	/** A match contains all triples of one of these lists. */
-	readonly required: readonly (readonly number[])[];
 	/** The patterns of the rules of which it is a variant. */
 	readonly within: readonly RegExp[];
 }
 
-/** Hashes of the runs of three characters. A text that lacks one of those of another text does not contain it. */
-function listTriples(text: string): number[] {
-	const triples: number[] = [];
-	for (let at = 2; at < text.length; at++) {
-		triples.push((text.charCodeAt(at - 2) * 961 + text.charCodeAt(at - 1) * 31 + text.charCodeAt(at)) % tripleCount);
-	}
-	return triples;
-}
-
-const tripleCount = 8192;
+/** Gives the entries that can match a text. */
+type Selection<Rule> = (text: string) => readonly Entry<Rule>[];
 
 function entriesOf(rule: LogRule, within: readonly RegExp[] = []): Entry[] {
 	const { pattern: own, components, variants = [] } = rule;
 	const pattern = typeof own === 'string' ? new RegExp(own.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'i') : own;
 	return [
 		...variants.flatMap(variant => entriesOf({ pattern: own, components, ...variant }, [...within, pattern])),
-		{ rule, pattern, required: listRequiredTexts(pattern).map(listTriples), within },
+		{ rule, pattern, within },
 	];
 }
 
@@ -48,23 +39,27 @@ export const allRules: readonly LogRule[] = entries.map(({ rule }) => rule);
 
 const byName = Map.groupBy(allRules.filter(isCounting), nameOfRule);
 
-// Selected once, because a long log asks for many of its lines. A text is counted by `byName`.
-const explaining = entries.filter((entry): entry is Entry<ExplainingRule> => isExplaining(entry.rule));
-const counting = entries.filter(
-	(entry): entry is Entry<CountingRule> => isCounting(entry.rule) && typeof entry.rule.pattern !== 'string',
-);
-const countingErrors = counting.filter(({ rule }) => rule.inError);
+/** Prepared on first use, because most runs need only one of them. */
+function select<Rule extends LogRule>(test: (rule: LogRule) => rule is Rule): Selection<Rule> {
+	const filter = once(() => createPatternFilter(entries.filter((entry): entry is Entry<Rule> => test(entry.rule))));
+	return text => filter()(text);
+}
+
+/** A text is counted by `byName`. */
+function countsByPattern(rule: LogRule): rule is CountingRule {
+	return isCounting(rule) && typeof rule.pattern !== 'string';
+}
+
+const explaining = select(isExplaining);
+const counting = select(countsByPattern);
+const countingErrors = select((rule): rule is CountingRule => countsByPattern(rule) && Boolean(rule.inError));
 
 /** Counting reads this many characters. */
 const longestMessage = 2000;
 
 /** The rules whose pattern is in the text, in the order of the table. */
-function* lookUp<Rule>(text: string, among: readonly Entry<Rule>[]): Generator<Found<Rule>> {
-	const present = new Uint8Array(tripleCount);
-	listTriples(text.toLowerCase()).forEach(triple => (present[triple] = 1));
-	const isPresent = (triple: number): boolean => present[triple] === 1;
-	const mayBeThere = (triples: readonly number[]): boolean => triples.every(isPresent);
-	for (const { rule, pattern, within } of among.filter(({ required }) => required.some(mayBeThere))) {
+function* lookUp<Rule>(text: string, among: Selection<Rule>): Generator<Found<Rule>> {
+	for (const { rule, pattern, within } of among(text)) {
 		const found = pattern.exec(text);
 		if (found && within.every(each => each.test(text))) {
 			yield { rule, found };
@@ -95,7 +90,7 @@ export function recognizeLogLine(msg: string, loggedError?: string): CountingRul
 	return error === undefined || (own && !own.defersToError) ? own : (countedIn(error, countingErrors) ?? own);
 }
 
-function countedIn(text: string, among: readonly Entry<CountingRule>[]): CountingRule | undefined {
+function countedIn(text: string, among: Selection<CountingRule>): CountingRule | undefined {
 	for (const { rule, found } of lookUp(text, among)) {
 		if (!rule.isLeading || found.index === 0) {
 			return rule;
