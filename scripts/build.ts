@@ -1,6 +1,6 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { build, transform, type Metafile } from 'esbuild';
-import { bundleOptions, entries } from './bundles.ts';
+import { bundleOptions, entries, isChunkedScript } from './bundles.ts';
 import { noticeOf } from './notice.ts';
 
 /** Builds all bundles into `dist`; the metafiles list their content. */
@@ -12,12 +12,12 @@ await rm('dist', { recursive: true, force: true });
 await mkdir('dist/meta', { recursive: true });
 // The keys of the object literal match its type.
 for (const name of Object.keys(entries) as (keyof typeof entries)[]) {
-	const { metafile } = await build({ ...bundleOptions(name), sourcemap: name !== 'cli-start' && sourcemap });
+	const { metafile } = await build({ ...bundleOptions(name), sourcemap: !isChunkedScript(name) && sourcemap });
 	for (const path of Object.keys(metafile.outputs).filter(each => /\/cli-.*\.cjs$/.test(each))) {
 		// esbuild does not escape characters in regular expressions. One of them doubles the size of the source in memory.
 		const escape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 		const text = await readFile(path, 'utf8');
-		const script = name === 'cli-start' ? await toScript(text) : text;
+		const script = isChunkedScript(name) ? await toScript(text) : text;
 		await writeFile(path, script.replace(/[\u0080-\uffff]/g, escape));
 	}
 	await writeFile(`dist/meta/${name}.json`, JSON.stringify(metafile));

@@ -9,11 +9,12 @@ import { oldestEditorNode } from './setup/node-versions.mjs';
 /**
  * The bundles. The extension has lazy chunks for a fast start. The command line is started by a small script that uses
  * cached compiled code. Its first chunk has all that `diagnose` needs for endpoints, and it loads others on demand.
- * Large libraries have files of their own, which both load on first use.
+ * `lint` has a bundle of its own. Large libraries have files of their own, which both load on first use.
  */
 export const entries = {
 	cli: 'src/cli.ts',
 	'cli-start': 'src/cli/start.ts',
+	'cli-lint': 'src/cli/start-lint.ts',
 	'cli-mcp': 'src/mcp/server.ts',
 	'library-client-node': 'src/operations/run/kubernetes/client-node.ts',
 	'library-etcd3': 'src/etcd/client/etcd3.ts',
@@ -25,9 +26,15 @@ export const entries = {
 	web: 'src/web.ts',
 } as const;
 
+/** The bundles that `cli` starts. */
+export function isChunkedScript(name: string): boolean {
+	return name === 'cli-start' || name === 'cli-lint';
+}
+
 /** The files that are loaded by a dynamic import, with their exports. */
 const apartFiles = [
 	{ source: /\/cli\/start\.ts$/, file: 'cli-start', exports: 'run' },
+	{ source: /\/cli\/start-lint\.ts$/, file: 'cli-lint', exports: 'run' },
 	{ source: /\/mcp\/server\.ts$/, file: 'cli-mcp', exports: 'serve' },
 	{ source: /\/client-node\.ts$/, file: 'library-client-node', exports: 'applyObject, changeObject' },
 	{ source: /\/etcd3\.ts$/, file: 'library-etcd3', exports: 'openEtcd3' },
@@ -48,10 +55,11 @@ const apart: Plugin = {
 			const names = apartFiles.find(({ file }) => file === path)?.exports ?? '';
 			// In the extension, every dynamic import is a chunk in a folder of its own.
 			const [from, folder] = isExtension ? ['import.meta.url', '..'] : ['import.meta.filename', '.'];
+			const load = `createRequire(${from})('${folder}/${path}.cjs')`;
 			const contents = `
-				${path === 'cli-start' ? "import { useCompileCache } from './compile-cache.ts'; useCompileCache();" : ''}
+				${isChunkedScript(path) ? "import { loadWithCompileCache } from './compile-cache.ts';" : ''}
 				const { createRequire } = process.getBuiltinModule('node:module');
-				export const { ${names} } = createRequire(${from})('${folder}/${path}.cjs');`;
+				export const { ${names} } = ${isChunkedScript(path) ? `loadWithCompileCache(() => ${load})` : load};`;
 			return { contents, resolveDir: resolve('src/cli') };
 		});
 		build.onResolve({ filter: /\/l10n\/bundle\.l10n\.[a-z-]+\.json$/ }, ({ path }) => ({
@@ -117,7 +125,9 @@ export function bundleOptions(name: keyof typeof entries): BuildOptions & { meta
 		...common(name),
 		...(name === 'web' && forBrowser),
 		...(/^(cli|library)-/.test(name) && forScripts),
-		...(name === 'cli-start' && forChunkedScripts),
+		// esbuild splits only ES modules. The build converts each chunk to a script.
+		...(isChunkedScript(name) && { format: 'esm', chunkNames: `${name}-[hash]` }),
+		...(name === 'cli-start' && withMainChunk),
 	};
 }
 
@@ -128,11 +138,8 @@ const forScripts: Omit<BuildOptions, 'metafile'> = {
 	define: { ...constants, 'import.meta.dirname': '__dirname', 'import.meta.filename': '__filename' },
 };
 
-/** esbuild splits only ES modules. The build converts each chunk to a script. */
-const forChunkedScripts: Omit<BuildOptions, 'metafile'> = {
-	format: 'esm',
-	chunkNames: 'cli-start-[hash]',
-	// The chunk with the list of all commands has a fixed name, so that tools can compare releases.
+/** The chunk with the list of all commands has a fixed name, so that tools can compare releases. */
+const withMainChunk: Omit<BuildOptions, 'metafile'> = {
 	entryPoints: { 'cli-start': entries['cli-start'], 'cli-main': `lazy:${join('src', 'cli', 'main.ts')}` },
 };
 
@@ -146,7 +153,7 @@ const forBrowser: Omit<BuildOptions, 'metafile'> = {
 };
 
 function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
-	const isSplit = name === 'extension' || name === 'cli-start';
+	const isSplit = name === 'extension' || isChunkedScript(name);
 	const isWebview = name.startsWith('webview');
 	return {
 		entryPoints: { [name]: entries[name] },

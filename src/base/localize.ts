@@ -12,9 +12,6 @@ export function languageTag(): string {
 
 const placeholder = /\{(\d+)(?:\|([^{|}]*)\|([^{|}]*))?\}/g;
 
-/** Created on first use, because that loads locale data. */
-let pluralRules: Intl.PluralRules | undefined;
-
 /**
  * Translates a sentence for the user. `message` is the English text with `{0}`, `{1}` … for `args`. It is also the key,
  * so it must be a literal that the extraction script can find. `{0|key|keys}` is the singular or the plural for the
@@ -33,8 +30,7 @@ export function t(message: string, ...args: readonly (string | number)[]): strin
 		if (singular === undefined || plural === undefined) {
 			return String(value);
 		}
-		pluralRules ??= new Intl.PluralRules('en');
-		return pluralRules.select(Number(value)) === 'one' ? singular : plural;
+		return Number(value) === 1 ? singular : plural;
 	});
 }
 

@@ -12,7 +12,7 @@ describe('formatRoughly', () => {
 	});
 
 	it('uses the units of the language', () => {
-		setTranslations({ Yes: '是' });
+		setTranslations({ '{0} min': '{0}分钟' });
 		try {
 			assert.equal(formatRoughly(300_000), '5分钟');
 		} finally {

@@ -24,8 +24,8 @@ describe('the cache of compiled code', function () {
 	/** Output of the bundle in a separate process, which ends as the command line does. */
 	async function say(before = ''): Promise<string> {
 		const script = `${before}
-			require(${JSON.stringify(module)}).useCompileCache();
-			console.log(require(${JSON.stringify(bundle())}).say());
+			const { loadWithCompileCache } = require(${JSON.stringify(module)});
+			console.log(loadWithCompileCache(() => require(${JSON.stringify(bundle())})).say());
 			process.once('beforeExit', () => process.exit());`;
 		const env = { ...process.env, XDG_CACHE_HOME: dir, LOCALAPPDATA: dir, NODE_COMPILE_CACHE: '' };
 		return (await run(process.execPath, ['-e', script], { env })).trim();
@@ -53,6 +53,15 @@ describe('the cache of compiled code', function () {
 		writeFileSync(bundle(), `module.exports = { say: () => \`\${${next}} \${${next}}\` };`);
 		assert.equal(await say(), '1 2');
 		assert.equal(kept().length, 2);
+	});
+
+	it('has the functions that were not called while the module loaded', async () => {
+		await say();
+		const small = statSync(kept()[0]).size;
+		const calls = Array.from({ length: 1000 }, (_, index) => `other(${index});`).join('');
+		writeFileSync(bundle(), `module.exports = { say: () => 'one', later(other) { ${calls} } };`);
+		await say();
+		assert.ok(statSync(kept()[0]).size > small + 5000);
 	});
 
 	it('is rebuilt if it is damaged', async () => {
