@@ -13,7 +13,7 @@ import { readListedObject, readObject } from './read-object.ts';
 
 /** Target length of a page, which is parsed synchronously. */
 const pageLength = 1_000_000;
-const largestPage = 500;
+const largestPage = 2000;
 /** Number of objects in the first page, before their size is known. */
 const firstPage = 100;
 /** More than Kubernetes supports of any kind (150,000 pods). */
