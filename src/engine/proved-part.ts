@@ -30,6 +30,10 @@ export function preliminaryReport(report: Report, checks: readonly Check[]): Rep
 		return undefined;
 	}
 	const waiting = listWaiting(checks);
+	// Its finding is not proved yet, but a report without it would say that all is well.
+	if (findingsOf(report).some(({ check, severity }) => waiting.has(check) && severity !== 'info')) {
+		return undefined;
+	}
 	const verdicts = report.verdicts.filter(({ check }) => !waiting.has(check));
 	const left = report.verdicts.length - verdicts.length;
 	const note = t(
