@@ -112,7 +112,10 @@ function describe(change: Exclude<MachineChange, ServiceChange>): string {
 			return t('Restore the earlier {0}. The commands first verify that it matches its key.', change.path);
 		case 'set-route':
 			return change.action === 'add'
-				? t('Add the route {0}.', change.route.join(' '))
+				? t(
+						'Add the route {0}. It lasts until the next reboot, so also add it to the network configuration.',
+						change.route.join(' '),
+					)
 				: t('Delete the route {0}.', change.route.join(' '));
 	}
 }
