@@ -1,14 +1,13 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
 import { savedList, savedNode, savedPod, writeBundle } from '../test/support/saved-bundle.ts';
 import { makeTempDir } from '../test/support/temp-dir.ts';
+import { measureCommand } from './command-cost.ts';
 
 /** Measures `inspect` on generated must-gathers, as a folder and packed. The arguments are their sizes in MB. Needs tar. */
 const sizes = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [100, 1000];
-const cli = join(import.meta.dirname, '..', 'dist', 'cli.js');
-const reportUsage = `data:text/javascript,process.on('exit',()=>console.error(process.resourceUsage().maxRSS))`;
 
 /** A namespace has about 2 MB, in the shares of a real must-gather: half is logs, and most of the rest is ConfigMaps. */
 const [podsPerNamespace, eventsPerNamespace, logBytes] = [5, 120, 220_000];
@@ -61,27 +60,17 @@ function generate(folder: string, megabytes: number): void {
 	}
 }
 
-function measure(path: string): { readonly wallMs: number; readonly residentMiB: number } {
-	const started = performance.now();
-	const words = ['--import', reportUsage, cli, 'inspect', path];
-	const { stdout, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: 600_000 });
-	const wallMs = performance.now() - started;
-	if (!stdout.split('\n', 1).join('').includes('web-0')) {
-		throw new Error(`The first line does not name the pod that crashes: ${stdout}${stderr}`);
-	}
-	return { wallMs, residentMiB: Number(stderr.trim().split('\n').at(-1)) / 1024 };
-}
-
 const first = new Map<string, number>();
 for (const megabytes of sizes) {
 	const dir = makeTempDir('bundle');
 	generate(join(dir, 'folder'), megabytes);
 	execFileSync('sh', ['-c', 'tar -c folder | gzip -1 >folder.tar.gz'], { cwd: dir });
 	for (const name of ['folder', 'folder.tar.gz']) {
-		const { wallMs, residentMiB } = measure(join(dir, name));
-		first.set(name, first.get(name) ?? wallMs);
-		const ratio = (wallMs / (first.get(name) ?? NaN)).toFixed(1);
-		console.log(`${megabytes} MB, ${name}: ${wallMs.toFixed(0)} ms, ${residentMiB.toFixed(0)} MiB, ratio ${ratio}`);
+		// The first line names the pod that crashes.
+		const { seconds, peakMiB } = await measureCommand(['inspect', join(dir, name)], /^.*web-0/, dir);
+		first.set(name, first.get(name) ?? seconds);
+		const ratio = (seconds / (first.get(name) ?? NaN)).toFixed(1);
+		console.log(`${megabytes} MB, ${name}: ${seconds.toFixed(1)} s, ${peakMiB.toFixed(0)} MiB, ratio ${ratio}`);
 	}
 	rmSync(dir, { recursive: true });
 }

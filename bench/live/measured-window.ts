@@ -22,12 +22,17 @@ export class MeasuredWindow {
 		this.#profiles = profiles;
 	}
 
-	static async open(dir: string, env: Record<string, string>, profiles?: string): Promise<MeasuredWindow> {
+	static async open(
+		dir: string,
+		env: Record<string, string>,
+		profiles?: string,
+		more: object = {},
+	): Promise<MeasuredWindow> {
 		const [workspace, otherVsix, port] = [join(dir, 'workspace'), join(dir, 'probe.vsix'), await freePort()];
 		mkdirSync(workspace);
 		await packFolder(join(import.meta.dirname, 'host-probe'), otherVsix, 'local');
 		// The search for open ports is VS Code's own work, which only a remote window does.
-		const settings = { 'remote.autoForwardPorts': false, 'remote.autoForwardPortsSource': 'output' };
+		const settings = { 'remote.autoForwardPorts': false, 'remote.autoForwardPortsSource': 'output', ...more };
 		const own = { PROBE_PORT: String(port), XDG_STATE_HOME: join(dir, 'state') };
 		const window = await startWindow({ workspace, otherVsix, settings, env: { ...env, ...own } });
 		await openView(window);

@@ -24,6 +24,7 @@ export const shortRuns = {
 	release: ['.'],
 	snapshot: [],
 	'state-db': ['5'],
+	window: [],
 };
 
 /** These need a kubeadm cluster. */
