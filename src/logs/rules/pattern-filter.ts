@@ -1,6 +1,6 @@
 import { listRequiredTexts } from '../../base/formats/required-text.ts';
 
-/** A text that each match of a pattern can contain, and where the triple under which it is filed starts in it. */
+/** A required text of the pattern at `index`. It is filed under its three characters at `offset`. */
 interface Required {
 	readonly index: number;
 	readonly text: string;
