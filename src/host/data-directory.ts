@@ -21,10 +21,13 @@ export interface HostData {
 	readonly certificates: readonly { readonly path: string; readonly pem: string }[];
 }
 
-/** Prints what is mounted, and what /etc/fstab and the mount units of systemd would mount. Needs `putFunction`. */
+/**
+ * Prints what is mounted, and what /etc/fstab and the mount units of systemd would mount. In this order, an answer that is cut off
+ * shows no missing mount. Needs `putFunction`.
+ */
 export const mountsScript = `
-put fstab </etc/fstab
 cut -d ' ' -f 2 /proc/mounts | put mounted
+put fstab </etc/fstab
 for units in /etc/systemd/system /run/systemd/system /usr/lib/systemd/system; do
 	for unit in "$units"/*.mount; do
 		[ ! -f "$unit" ] || sed -n 's/^[[:space:]]*Where[[:space:]]*=//p' "$unit" | put "mountunit \${unit##*/}"
