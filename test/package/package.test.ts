@@ -165,7 +165,7 @@ describe('The package', () => {
 		await webviewOf(window)
 			.locator('header', { hasText: /\d+ checks passed/ })
 			.waitFor();
-		await rowOf(window, /^m1: /).waitFor();
+		await rowOf(window, /^Member m1 is not running/).waitFor();
 		assert.match(await rowOf(window, /^m0/).innerText(), /leader|follower/);
 		await window.screenshot('installed');
 	});
