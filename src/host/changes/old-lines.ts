@@ -6,7 +6,14 @@ import type { TextEdit } from '../../model/fix.ts';
 /** Of a comment, a masked text has only its sign. An anchor has a number in place of its name. */
 const leftOut = /(?:^|\s)[#;]|[&*]anchor\d/;
 
-/** The edits that turn one masked text into an earlier one. None if a line to write back has lost something to the mask. */
+/** A comment, or the description of a unit. It has no effect, and the mask has taken its text. */
+const remark = /^(?:[#;]|(?:Description|Documentation)=__removed__)$/;
+
+function isRemark(line: string): boolean {
+	return remark.test(line.trim());
+}
+
+/** The edits that turn one masked text into an earlier one. None if a setting to write back has lost something to the mask. */
 export function proposeOldLines(earlier: string, present: string): LinesEdit[] {
 	const edits: { line: number; above: string | undefined; was: string[]; lines: string[] }[] = [];
 	let [line, above, isOpen]: [number, string | undefined, boolean] = [1, undefined, false];
@@ -22,8 +29,10 @@ export function proposeOldLines(earlier: string, present: string): LinesEdit[] {
 		edits.at(-1)?.[mark === '-' ? 'was' : 'lines'].push(text);
 		line += Number(mark === '-');
 	}
-	// Comments and empty lines stay as they are now.
-	const telling = edits.filter(({ was, lines }) => ![...was, ...lines].every(text => /^[#;]?$/.test(text.trim())));
+	// Remarks and empty lines stay as they are now, so a remark that is gone does not come back.
+	const telling = edits
+		.filter(({ was, lines }) => ![...was, ...lines].every(text => text.trim() === '' || isRemark(text)))
+		.map(edit => (edit.was.some(isRemark) ? edit : { ...edit, lines: edit.lines.filter(text => !isRemark(text)) }));
 	const isWhole = telling.every(({ lines }) => lines.every(text => !isMasked(text) && !leftOut.test(text)));
 	return isWhole
 		? telling.map(({ above, ...edit }) => ({ kind: 'lines', ...edit, ...(above !== undefined && { above }) }))

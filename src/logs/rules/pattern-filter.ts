@@ -1,7 +1,7 @@
 import { listRequiredTexts } from '../../base/formats/required-text.ts';
 
 /** A required text of the pattern at `index`. It is filed under its three characters at `offset`. */
-interface Required {
+interface FiledText {
 	readonly index: number;
 	readonly text: string;
 	readonly offset: number;
@@ -21,7 +21,7 @@ export function createPatternFilter<Item extends { readonly pattern: RegExp }>(
 	items: readonly Item[],
 ): (text: string) => Item[] {
 	const always: number[] = [];
-	const filed = Array.from({ length: slots }, (): Required[] | undefined => undefined);
+	const filed = Array.from({ length: slots }, (): FiledText[] | undefined => undefined);
 	for (const [index, { pattern }] of items.entries()) {
 		for (const text of listRequiredTexts(pattern)) {
 			if (text.length < 3) {

@@ -81,7 +81,7 @@ function proposeOldText(
 			);
 }
 
-/** Only if the state has all of its text. A manifest that was moved away has its own fix. */
+/** Only if the state has all of its settings. A manifest that was moved away has its own fix. */
 function proposeDeletedFile(
 	{ name: path, text, content, components: [component] = [] }: StateItem,
 	machine: Machine,

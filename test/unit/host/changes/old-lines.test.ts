@@ -30,6 +30,16 @@ describe('Putting back the lines of a file', () => {
 		assert.deepEqual(proposeOldLines('port: 1\nname: a\ntoken: __removed__\n', 'port: 2\nname: a\n'), []);
 	});
 
+	it('writes an emptied unit again without its remarks, and removes a line that was a comment', () => {
+		const unit = '#\n[Unit]\nDescription=__removed__\n[Service]\nExecStart=/usr/bin/kubelet\n';
+		assert.equal(putBack(unit, '', ''), '[Unit]\n[Service]\nExecStart=/usr/bin/kubelet\n');
+		assert.equal(putBack('a: 1\n#\n', 'a: 1\nb: 2\n', 'a: 1\nb: 2\n'), 'a: 1\n');
+	});
+
+	it('writes no setting that has lost the comment at its end', () => {
+		assert.deepEqual(proposeOldLines('port: 1 #\n', 'port: 2\n'), []);
+	});
+
 	it('stops if the file has changed again', () => {
 		assert.equal(putBack('a: 1\nport: 1\n', 'a: 1\nport: 2\n', 'a: 1\nport: 3\n'), undefined);
 		assert.equal(putBack('a: 1\nport: 1\n', 'a: 1\n', 'b: 1\na: 1\n'), undefined);
