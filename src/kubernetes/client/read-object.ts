@@ -1,4 +1,4 @@
-import type { Json, KubeObject } from '../../model/kubernetes.ts';
+import type { KubeObject } from '../../model/kubernetes.ts';
 import { isSecretName } from '../../base/secrets.ts';
 import { isObject } from '../../base/shapes.ts';
 
@@ -24,8 +24,8 @@ export function readObject(value: unknown, apiVersion = '', kind = ''): KubeObje
 		: undefined;
 	const rest = dropped(value, ['metadata', 'apiVersion', 'kind', ...(isSecret(own) ? ['data', 'stringData'] : [])]);
 	const whole = { ...own, metadata: { ...metadata, ...(annotations && { annotations }) }, ...fieldsOf(rest, own.kind) };
-	// The three required fields were checked; `withoutNull` returns JSON.
-	return withoutNull(whole) as unknown as KubeObject;
+	// The three required fields were checked, and the rest is JSON.
+	return withoutNull(whole) as KubeObject;
 }
 
 /** Controllers write these, and there are many of them. */
@@ -86,24 +86,28 @@ function dropped(fields: Fields, keys: readonly string[]): Record<string, unknow
 	return kept;
 }
 
-function withoutNull(value: unknown): Json | undefined {
+/** Copies only what changes: a large cluster has millions of values. */
+function withoutNull(value: unknown): unknown {
 	if (Array.isArray(value)) {
-		return value.map(withoutNull).filter(item => item !== undefined);
+		const items = value.map(withoutNull);
+		return items.every((item, index) => item === value[index]) ? value : items.filter(item => item !== undefined);
 	}
 	if (!isObject(value)) {
-		// Null is the only JSON value excluded here.
-		return value === null ? undefined : (value as Json);
+		return value ?? undefined;
 	}
-	const out: Record<string, Json | undefined> = {};
+	let changed: [string, unknown][] | undefined;
 	for (const key of Object.keys(value)) {
 		const item = value[key];
-		const read = key === 'env' && Array.isArray(item) ? item.map(withoutValue) : item;
-		const plain = withoutNull(read);
-		if (plain !== undefined) {
-			out[key] = plain;
+		const plain = withoutNull(key === 'env' && Array.isArray(item) ? item.map(withoutValue) : item);
+		if (plain !== item || plain === undefined) {
+			(changed ??= []).push([key, plain]);
 		}
 	}
-	return out;
+	if (!changed) {
+		return value;
+	}
+	const gone = changed.filter(([, plain]) => plain === undefined).map(([key]) => key);
+	return dropped({ ...value, ...Object.fromEntries(changed) }, gone);
 }
 
 /** Keeps variables that set etcd flags; others can contain passwords. */
