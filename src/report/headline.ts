@@ -9,7 +9,7 @@ import { hasFinding } from '../engine/verdict.ts';
 import { nothingFound } from './nothing-found.ts';
 import { briefProblem } from './problem-words.ts';
 import { describeSavedState } from './bundle/saved-words.ts';
-import { detail, fault, joinSentences, type Sentence } from './sentence.ts';
+import { detail, fault, joinSentences, withPeriod, type Sentence } from './sentence.ts';
 import {
 	causeSentence,
 	describeAlreadyDown,
@@ -81,8 +81,7 @@ function listSentences(explained: FirstLineInput): Sentence[] | undefined {
 	if (line.problem && !(openError !== undefined && line.problem.check.startsWith('log/'))) {
 		const problem = briefProblem(line.problem, explained.members ?? []);
 		const text = line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem);
-		// A message can end with a quoted error.
-		const sentence = fault(/[.。)）]$/.test(text) ? text : t('{0}.', text));
+		const sentence = fault(withPeriod(text));
 		if (beginsWithProblem(line)) {
 			sentences.unshift(sentence);
 		} else {

@@ -25,8 +25,11 @@ export function capitalize(reason: string, names: readonly string[]): string {
 	return word === undefined || names.includes(word) ? reason : reason.charAt(0).toUpperCase() + reason.slice(1);
 }
 
-/** A sentence that ends with a quoted error has no period, and needs one before the next. */
+/** A sentence that ends with a quoted error has no period. */
+export function withPeriod(text: string): string {
+	return /[.。)）]$/.test(text) ? text : t('{0}.', text);
+}
+
 export function joinSentences(sentences: readonly string[]): string {
-	const isOpen = (text: string, index: number): boolean => index < sentences.length - 1 && !/[.。)）]$/.test(text);
-	return sentences.map((text, index) => (isOpen(text, index) ? t('{0}.', text) : text)).join(' ');
+	return sentences.map((text, index) => (index < sentences.length - 1 ? withPeriod(text) : text)).join(' ');
 }
