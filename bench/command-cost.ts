@@ -8,18 +8,24 @@ export interface Cost {
 	readonly peakMiB: number;
 }
 
-const reportMemory = `data:text/javascript,process.on('exit',()=>console.error(process.resourceUsage().maxRSS))`;
+/** An option of Node.js that makes a process print what it has used, for `readUsage`. */
+export const reportUsage = `--import=data:text/javascript,process.on('exit',()=>console.error(JSON.stringify(process.resourceUsage())))`;
+
+export function readUsage(stderr: string): { readonly cpuSeconds: number; readonly peakMiB: number } {
+	const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split('\n').at(-1) ?? '');
+	return { cpuSeconds: (usage.userCPUTime + usage.systemCPUTime) / 1e6, peakMiB: usage.maxRSS / 1024 };
+}
 
 /** Runs the built command line. Throws if its output lacks the pattern, because it has then not done the work. */
 export async function measureCommand(args: readonly string[], expected: RegExp, stateHome: string): Promise<Cost> {
 	const started = performance.now();
-	const words = ['--import', reportMemory, join(import.meta.dirname, '..', 'dist', 'cli.js'), ...args];
+	const words = [reportUsage, join(import.meta.dirname, '..', 'dist', 'cli.js'), ...args];
 	const child = spawn(process.execPath, words, { env: { XDG_STATE_HOME: stateHome }, timeout: 600_000 });
 	const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
 	if (!expected.test(stdout + stderr)) {
 		throw new Error(`quorum ${args.join(' ')} did not print ${String(expected)}: ${stdout}${stderr}`);
 	}
-	return { seconds: (performance.now() - started) / 1000, peakMiB: Number(stderr.trim().split('\n').at(-1)) / 1024 };
+	return { seconds: (performance.now() - started) / 1000, peakMiB: readUsage(stderr).peakMiB };
 }
 
 /** The costs for an input, and for one of ten times its size. */

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { makeTempDir } from '../test/support/temp-dir.ts';
+import { readUsage, reportUsage } from './command-cost.ts';
 import { sized } from './size.ts';
 
 /** Compares `quorum inspect` on a kubelet journal of 200 MiB with that of another built checkout: time and memory. */
@@ -47,21 +48,15 @@ function writeLog(path: string): void {
 	}
 }
 
-const reportUsage = `data:text/javascript,process.on('exit',()=>console.error(JSON.stringify(process.resourceUsage())))`;
-
 function inspect(root: string, path: string): Cost {
-	const args = ['--import', reportUsage, join(root, 'dist', 'cli.js'), 'inspect', path, '--fail-on', 'never'];
+	const args = [reportUsage, join(root, 'dist', 'cli.js'), 'inspect', path, '--fail-on', 'never'];
 	const started = performance.now();
 	const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 300_000 });
 	if (status !== 0) {
 		throw new Error(`${root} ended with ${status}: ${stderr}`);
 	}
-	const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split('\n').at(-1) ?? '');
-	return {
-		wallMs: performance.now() - started,
-		cpuMs: (usage.userCPUTime + usage.systemCPUTime) / 1000,
-		residentMiB: usage.maxRSS / 1024,
-	};
+	const { cpuSeconds, peakMiB } = readUsage(stderr);
+	return { wallMs: performance.now() - started, cpuMs: cpuSeconds * 1000, residentMiB: peakMiB };
 }
 
 const log = join(makeTempDir('log'), 'kubelet.log');

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { readUsage, reportUsage } from './command-cost.ts';
 import { manifestShapes } from './rendered-manifests.ts';
 import { sized } from './size.ts';
 
@@ -9,10 +10,6 @@ import { sized } from './size.ts';
  * `npm run build && node bench/lint-large.ts [SHAPE…]` compares `quorum lint` on 1 MB and 10 MB of manifests with the YAML
  * library on the same 10 MB, each as a process. Every input ends with one faulty pod, which lint must report.
  */
-const usage = `process.on('exit', () => {
-	const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-	console.error(JSON.stringify({ seconds: (userCPUTime + systemCPUTime) / 1e6, peakMiB: maxRSS / 1024 }));
-});`;
 const library = `for (const path of process.argv.slice(1)) require('yaml').parseAllDocuments(fs.readFileSync(path, 'utf8'));`;
 
 interface Measured {
@@ -22,14 +19,13 @@ interface Measured {
 }
 
 function measure(...args: readonly string[]): Measured {
-	const preload = `--import=data:text/javascript,${encodeURIComponent(usage)}`;
-	const { stdout, stderr } = spawnSync(process.execPath, [preload, ...args], {
+	const { stdout, stderr } = spawnSync(process.execPath, [reportUsage, ...args], {
 		encoding: 'utf8',
 		maxBuffer: 2 ** 30,
 		timeout: 600_000,
 	});
-	const used = JSON.parse(stderr.trim().split('\n').at(-1) ?? '') as Omit<Measured, 'output'>;
-	return { ...used, output: stdout };
+	const { cpuSeconds, peakMiB } = readUsage(stderr);
+	return { seconds: cpuSeconds, peakMiB, output: stdout };
 }
 
 function lint(folder: string): Measured {

@@ -4,12 +4,12 @@ import { appendFileSync, copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { backupBytes } from '../test/support/kubernetes-backup.ts';
 import { makeTempDir } from '../test/support/temp-dir.ts';
+import { readUsage, reportUsage } from './command-cost.ts';
 
 /** Compares time and memory for a packed input and for one of ten times its size. Needs gzip, zstd, zip and tar. */
 const smallMiB = Number(process.argv[2] ?? 50);
 const dir = makeTempDir('packed');
 const root = join(import.meta.dirname, '..');
-const reportUsage = `data:text/javascript,process.on('exit',()=>console.error(process.resourceUsage().maxRSS))`;
 
 interface Cost {
 	readonly wallMs: number;
@@ -39,12 +39,12 @@ function writeSnapshot(mebibytes: number): void {
 
 function run(args: readonly string[], expected: number): Cost {
 	const started = performance.now();
-	const words = ['--import', reportUsage, join(root, 'dist', 'cli.js'), ...args];
+	const words = [reportUsage, join(root, 'dist', 'cli.js'), ...args];
 	const { status, stderr } = spawnSync(process.execPath, words, { cwd: dir, encoding: 'utf8', timeout: 600_000 });
 	if (status !== expected) {
 		throw new Error(`${args.join(' ')} ended with ${status}: ${stderr}`);
 	}
-	return { wallMs: performance.now() - started, residentMiB: Number(stderr.trim().split('\n').at(-1)) / 1024 };
+	return { wallMs: performance.now() - started, residentMiB: readUsage(stderr).peakMiB };
 }
 
 copyFileSync(join(root, 'test/cases/endpoint-status-with-nospace/input/status.json'), join(dir, 'status.json'));

@@ -5,11 +5,11 @@ import { formatBytes, MiB } from '../src/base/bytes.ts';
 import { KineFile } from '../test/support/kine-file.ts';
 import { backupHistory, beforeDeletion } from '../test/support/kubernetes-backup.ts';
 import { makeTempDir } from '../test/support/temp-dir.ts';
+import { readUsage, reportUsage } from './command-cost.ts';
 
 /** Measures a `state.db` that was never compacted. As in a real one, most rows renew a Lease. */
 const mebibytes = Number(process.argv[2] ?? 1024);
 const path = join(makeTempDir('state-db'), 'state.db');
-const reportUsage = `data:text/javascript,process.on('exit',()=>console.error(process.resourceUsage().maxRSS))`;
 
 function write(): number {
 	const history = backupHistory();
@@ -47,12 +47,12 @@ for (const args of [
 	['inspect', path, 'summary'],
 ]) {
 	const started = performance.now();
-	const words = ['--import', reportUsage, join(import.meta.dirname, '../dist/cli.js'), ...args];
+	const words = [reportUsage, join(import.meta.dirname, '../dist/cli.js'), ...args];
 	const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: 600_000 });
 	if (status !== 0) {
 		throw new Error(`${args.join(' ')} ended with ${status}: ${stderr}`);
 	}
-	const residentMiB = Number(stderr.trim().split('\n').at(-1)) / 1024;
+	const residentMiB = readUsage(stderr).peakMiB;
 	const seconds = (performance.now() - started) / 1000;
 	console.log(`${args[0]} ${args[2]}: ${seconds.toFixed(1)} s, ${residentMiB.toFixed(0)} MiB`);
 }

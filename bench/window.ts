@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { planOf } from '../test/e2e/plan.ts';
-import { openFile, runAndPick, webviewOf, withoutTimedChecks } from '../test/e2e/workbench.ts';
+import { openFile, rowOf, runAndPick, webviewOf, withoutTimedChecks } from '../test/e2e/workbench.ts';
 import type { Cluster } from '../test/support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
 import { measureCommand, printGrowth, type Cost } from './command-cost.ts';
@@ -15,6 +15,7 @@ import {
 	startFilledEtcd,
 	withChangedCluster,
 } from './plan-inputs.ts';
+import { sized } from './size.ts';
 
 /** Measures in a window the first report and what `plans.ts` measures, from the last click. Build first. */
 const dir = makeTempDir('bench');
@@ -31,22 +32,31 @@ writeFileSync(join(config, 'quorum', 'connections.json'), JSON.stringify(connect
 const measured = await MeasuredWindow.open(dir, { XDG_CONFIG_HOME: config }, undefined, withoutTimedChecks);
 const { window } = measured;
 const { page } = window;
+/** The start of VS Code, and the diagnosis after a plan, would be timed too. */
+const settlingMs = sized(20_000, 0);
 const costs = new Map<string, Cost[]>();
 
-/** The memory is that of the whole extension host afterward. */
-async function measure(name: string, click: Locator, shown: Locator): Promise<void> {
+/** Times each of `shown` from the click. The memory is that of the whole extension host afterward. */
+async function measure(click: Locator, shown: Readonly<Record<string, Locator>>): Promise<void> {
 	await click.click({ trial: true, timeout: 60_000 });
 	const started = performance.now();
 	await click.click();
-	// Playwright's own waiting pauses for up to half a second between two looks.
-	while ((await shown.count()) === 0) {
+	const times = await Promise.all(Object.values(shown).map(locator => timeUntil(locator, started)));
+	const { resident } = await measured.measureMemory();
+	for (const [index, name] of Object.keys(shown).entries()) {
+		costs.set(name, [...(costs.get(name) ?? []), { seconds: times[index] ?? NaN, peakMiB: resident }]);
+	}
+}
+
+/** Playwright's own waiting pauses for up to half a second between two looks. */
+async function timeUntil(locator: Locator, started: number): Promise<number> {
+	while ((await locator.count()) === 0) {
 		if (performance.now() - started > 120_000) {
-			throw new Error(`The window does not show ${name}.`);
+			throw new Error(`The window does not show ${String(locator)}.`);
 		}
 		await page.waitForTimeout(30);
 	}
-	const seconds = (performance.now() - started) / 1000;
-	costs.set(name, [...(costs.get(name) ?? []), { seconds, peakMiB: (await measured.measureMemory()).resident }]);
+	return (performance.now() - started) / 1000;
 }
 
 function findItem(hasText: string): Locator {
@@ -55,17 +65,22 @@ function findItem(hasText: string): Locator {
 
 async function measureEtcd(cluster: Cluster, name: string): Promise<void> {
 	const view = webviewOf(window);
+	await page.waitForTimeout(settlingMs);
 	await window.runCommand('Quorum: Diagnose etcd');
-	await measure('the first report', findItem(name), view.getByText(/Preliminary:|Sampling continues|diagnosed at/));
+	await measure(findItem(name), {
+		'the first report, in the sidebar': rowOf(window, new RegExp(`^${name}.*3/3`)),
+		'the first report, on its page': view.getByText('Preliminary:'),
+	});
+	await window.screenshot('bench-preliminary');
 	await view.locator('header', { hasText: 'diagnosed at' }).waitFor({ timeout: 60_000 });
 	const runPlan = planOf(window).getByRole('link', { name: 'Run Plan', exact: true });
 	await runAndPick(window, 'Quorum: Run Maintenance', name);
-	await measure('the checks before a plan', findItem('Defragment all members'), runPlan);
+	await measure(findItem('Defragment all members'), { 'the checks before a plan': runPlan });
 	await planOf(window).getByRole('link', { name: 'Cancel', exact: true }).click();
 	await raiseAlarm(cluster);
 	await view.locator('h1', { hasText: /alarm|quota/i }).waitFor({ timeout: 60_000 });
 	await view.locator('header a.main').click();
-	await measure('the fix of an alarm', runPlan, planOf(window, /NOSPACE alarm: completed/));
+	await measure(runPlan, { 'the fix of an alarm': planOf(window, /NOSPACE alarm: completed/) });
 	await window.runCommand('View: Close All Editors');
 }
 
@@ -85,7 +100,7 @@ async function measureComparison(pods: number): Promise<void> {
 	await accept.waitFor();
 	await page.locator('.quick-input-list .monaco-list-row').first().waitFor();
 	await page.locator('.quick-input-box input').fill(earlier);
-	await measure('Compare with…', accept, view.locator('#lead-change p', { hasText: cordonedNode }));
+	await measure(accept, { 'Compare with…': view.locator('#lead-change p', { hasText: cordonedNode }) });
 	await window.runCommand('View: Close All Editors');
 }
 

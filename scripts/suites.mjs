@@ -199,7 +199,7 @@ export const suites = {
 	'lab-benchmarks': {
 		size: 'lab',
 		files: ['test/bench/in-lab.test.ts'],
-		needs: { namespaces: true, sshd: true, drillNodes: true, cluster: true, strace: true },
+		needs: { namespaces: true, sshd: true, drillNodes: true, cluster: true, strace: true, ...browser },
 		alone: true,
 	},
 	'cluster-api': {
