@@ -76,7 +76,7 @@ describe('A window with a support bundle @release', () => {
 		const links = await webviewOf(window)
 			.locator('a[href^="command:"]')
 			.evaluateAll(all => all.map(each => /quorum\.(\w+)/.exec(each.getAttribute('href') ?? '')?.[1] ?? ''));
-		const harmless = /^(?:show\w+|copyFinding|investigate|exportReport|chooseClusterFiles)$/;
+		const harmless = /^(?:show\w+|copyFinding|investigate|exportReport|exportIncident|compareWith|chooseClusterFiles)$/;
 		assert.ok(links.includes('showFinding'));
 		assert.deepEqual(
 			links.filter(name => !harmless.test(name)),
