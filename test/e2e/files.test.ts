@@ -103,7 +103,7 @@ describe('A window with the files of two clusters @release', function () {
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first().click();
 		await tab(name).waitFor();
 		await page()
-			.getByText(/files belongs? to this cluster\./)
+			.getByText(/Files of this cluster: /)
 			.waitFor();
 	}
 
@@ -127,9 +127,9 @@ describe('A window with the files of two clusters @release', function () {
 	it('puts the findings of each cluster on its own files', async () => {
 		await openView(window);
 		await diagnose('staging');
-		await page().getByText('1 of 5 files belongs to this cluster.').waitFor();
+		await page().getByText('Files of this cluster: 1 of 5.').waitFor();
 		await diagnose('production');
-		await page().getByText('3 of 5 files belong to this cluster.').waitFor();
+		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
 		const text = (await page().locator('body').textContent()) ?? '';
 		assert.doesNotMatch(text, /a-staging|does not match the running etcd|kubeadm\.yaml:\d/);
 		await showOnlyMarkers('production:');
@@ -147,12 +147,12 @@ describe('A window with the files of two clusters @release', function () {
 	it('asks once about a file without evidence, and lets the user change the answer', async () => {
 		const question = page().locator('p', { hasText: 'Does kubeadm.yaml belong to this cluster?' });
 		await question.getByRole('link', { name: 'Yes' }).click();
-		await page().getByText('4 of 5 files belong to this cluster.').waitFor();
+		await page().getByText('Files of this cluster: 4 of 5.').waitFor();
 		await page().getByRole('link', { name: 'Choose Files…' }).click();
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'kubeadm.yaml' }).click();
 		await window.screenshot('files-choose');
 		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
-		await page().getByText('3 of 5 files belong to this cluster.').waitFor();
+		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
 		assert.equal(await question.count(), 0);
 	});
 
@@ -206,7 +206,7 @@ describe('A window with the files of two clusters @release', function () {
 		await window.page.locator('.editor-instance .squiggly-warning').waitFor();
 		await window.screenshot('files-last-known-node');
 		await tab('production').click();
-		await page().getByText('3 of 5 files belong to this cluster.').waitFor();
+		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
 		assert.equal(await page().getByText('belong to this cluster?').count(), 0);
 	});
 });

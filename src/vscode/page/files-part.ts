@@ -35,7 +35,7 @@ export function filesPart({ source, candidates = [], isOfOtherFiles }: PlacedRun
 	const pending = isOfOtherFiles ? t('The checks use this choice from the next diagnosis on.') : undefined;
 	return html`${questions}
 		<p class="dim">
-			${t('{0} of {1} {1|file|files} {0|belongs|belong} to this cluster.', own.length, candidates.length)} ${pending}
+			${t('Files of this cluster: {0} of {1}.', own.length, candidates.length)} ${pending}
 			${unknown.length > maxAsked ? undefined : choose}
 		</p>`;
 }
