@@ -44,6 +44,7 @@ describe('A window on a cluster with a stopped member @release', () => {
 			.waitFor({ timeout: 60_000 });
 		await page.locator('.card', { hasText: 'Start m2 again with the existing data.' }).waitFor();
 		await window.screenshot('early-cause');
+		assert.equal(await page.getByRole('link', { name: 'Connect', exact: true }).count(), 0);
 		await page.locator('header', { hasText: 'diagnosed at' }).getByText('Export Report…').waitFor();
 		assert.equal(await page.getByText('Sampling continues').count(), 0);
 	});

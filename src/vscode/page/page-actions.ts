@@ -52,13 +52,13 @@ function listNextSteps(app: App, { key, access }: Cluster, state: ClusterState):
 
 function listOtherActions({ session }: App, { key, access }: Cluster, state: ClusterState): Offers {
 	const { kind } = access;
-	const { diagnosis, facts, isConnected, problem } = state;
+	const { diagnosis, facts, isConnected, isDiagnosing, problem } = state;
 	const action = (label: string, command: string): PageAction => ({ label, href: commandLink(command, key) });
 	const isRunning = kind === 'connection' || kind === 'context';
 	const isManaged = isManagedCluster(facts);
 	const isEditable = access.kind === 'context' && !access.entry.workload && takesRollouts(facts) === true;
 	return [
-		isRunning && (!isConnected || problem !== undefined) && action(t('Connect'), pageCommands.connect),
+		isRunning && !isDiagnosing && (!isConnected || problem !== undefined) && action(t('Connect'), pageCommands.connect),
 		isRunning && !isManaged && !isLocalClusterStopped(facts) && action(t('Run Maintenance…'), pageCommands.maintain),
 		kind === 'backup' && {
 			label: t('Restore Missing Objects…'),

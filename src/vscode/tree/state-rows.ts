@@ -22,7 +22,10 @@ export function healthLines(state: ClusterState): string[] {
 }
 
 /** Why the state is not live. Its action connects. */
-export function connectRows(key: string, { isConnected, isConnecting, problem, shown }: ClusterState): TreeNode[] {
+export function connectRows(
+	key: string,
+	{ isConnected, isConnecting, isDiagnosing, problem, shown }: ClusterState,
+): TreeNode[] {
 	if (isConnecting) {
 		// The last rows stay in their place.
 		return shown ? [] : [noteNode(`${key}/link`, t('connecting…'), 'loading')];
@@ -30,7 +33,10 @@ export function connectRows(key: string, { isConnected, isConnecting, problem, s
 	if (problem !== undefined) {
 		return [noteNode(`${key}/link`, problem, 'error', 'kubeNote.closed')];
 	}
-	return isConnected ? [] : [noteNode(`${key}/link`, t('Not connected'), 'closed', 'kubeNote.closed')];
+	// A diagnosis that has a first result connects when it ends.
+	return isConnected || (isDiagnosing && shown)
+		? []
+		: [noteNode(`${key}/link`, t('Not connected'), 'closed', 'kubeNote.closed')];
 }
 
 /** The checks of a diagnosis, if the user has asked for them. Their menu also grants permissions that were missing. */
