@@ -41,6 +41,7 @@ const safetyFiles = inServers([
 	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
 ]);
 const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix', 'put-back']);
+const layoutFiles = ['test/e2e/layout.test.ts'];
 const walkFiles = ['test/e2e/walk.test.ts'];
 
 /** CI runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
@@ -105,10 +106,11 @@ export const suites = {
 	e2e: {
 		size: 'integration',
 		files: ['test/e2e'],
-		except: walkFiles,
+		except: [...walkFiles, ...layoutFiles],
 		needs: { ...window, namespaces: true },
 		alone: true,
 	},
+	layout: { size: 'release', files: layoutFiles, needs: { ...window, builtApiServer: true }, alone: true },
 	// Each of their hosts has a systemd. Beside other suites, a diagnosis reports the lack of CPU.
 	changes: {
 		size: 'integration',

@@ -30,7 +30,10 @@ const builtCommands = [
 ];
 
 /** Downloads in parallel, but builds sequentially, because each build uses all cores. */
-async function servers(versions, { kubernetes, builtKubernetes, diskTools, cluster, clusterApi, kine }) {
+async function servers(
+	versions,
+	{ kubernetes, builtKubernetes, builtApiServer, diskTools, cluster, clusterApi, kine },
+) {
 	const one = version =>
 		step(`etcd ${version}`, async () => {
 			const { version: exact, source } = await ensureEtcd(version);
@@ -45,7 +48,11 @@ async function servers(versions, { kubernetes, builtKubernetes, diskTools, clust
 				return `${version} (${source})`;
 			});
 		}
-		const commands = [...(kubernetes ? defaultCommands : []), ...(builtKubernetes ? builtCommands : [])];
+		const commands = [
+			...(kubernetes ? defaultCommands : []),
+			...(builtKubernetes ? builtCommands : []),
+			...(builtApiServer ? [['kube-apiserver', '1.36']] : []),
+		];
 		for (const [command, minor] of commands) {
 			await step(minor === undefined ? command : `${command} ${minor}`, async () => {
 				const { version, source } = await ensureKubernetes(command, minor);
@@ -92,6 +99,7 @@ async function servers(versions, { kubernetes, builtKubernetes, diskTools, clust
 export async function setUp({
 	etcd = [],
 	builtKubernetes = false,
+	builtApiServer = false,
 	kubernetes = builtKubernetes,
 	vscode = false,
 	chromium = false,
@@ -115,7 +123,7 @@ export async function setUp({
 	if (namespaces) await step('namespaces', ensureNamespaces);
 	const results = await Promise.allSettled([
 		step('packages', ensureNodeModules),
-		servers(etcd, { kubernetes, builtKubernetes, diskTools, cluster, clusterApi, kine }),
+		servers(etcd, { kubernetes, builtKubernetes, builtApiServer, diskTools, cluster, clusterApi, kine }),
 		...(vscode
 			? [
 					step('VS Code server', async () => {
