@@ -148,7 +148,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 	it('diagnoses for a user without permissions, and hides the result when the context is deleted', async () => {
 		await diagnose('dev');
 		await webviewOf(window)
-			.getByText(/\d+ checks could not run/)
+			.getByText(/^Too little is known: \d+ checks could not run/)
 			.waitFor();
 		await link('Copy Missing RBAC Role').waitFor();
 		await openView(window);

@@ -97,7 +97,7 @@ describe('A window during an outage @release', () => {
 		await input().press('Enter');
 		await headline(/data-dirr/).waitFor({ timeout: 60_000 });
 		await window.screenshot('nodes-report');
-		await rowOf(window, /^cp-1: /).waitFor();
+		await rowOf(window, /^etcd on cp-1: /).waitFor();
 		assert.equal(await rowOf(window, /^config\//).count(), 0);
 		await webviewOf(window)
 			.getByRole('link', { name: /etcd\.service:\d+/ })

@@ -111,7 +111,7 @@ describe('A window on a cluster that loses quorum @release', () => {
 	it('restores members, findings and page after a reload, with their age and without a request', async () => {
 		await window.reload();
 		await headline(/^As of .*3 of 3 members are healthy/).waitFor();
-		await rowOf(window, /^prod.*ago/).waitFor();
+		await rowOf(window, /^prod.*(?:just now|ago): /).waitFor();
 		await rowOf(window, /^m2/).waitFor();
 		await statusBar(/prod: 3\/3 healthy, as of/).waitFor();
 		await marker('etcd/corruption-check-off').waitFor();
