@@ -30,7 +30,11 @@ describe('syntax errors compared to the YAML parser of Kubernetes @release', fun
 				.split('\n')
 				.slice(line - 1, name.includes('quote') ? undefined : line)
 				.some(each => each.includes('{{ '));
-		const isForParser = (slip: Slip) => !slip.file.endsWith('.json') && !isInBlock(slip) && !exposesPlaceholder(slip);
+		// Only this key shows that Helm values are those of etcd. Without it, lint says that it found nothing to check.
+		const hidesKind = ({ text, line, name }: Slip) =>
+			name === 'stray dash' && text.split('\n')[line - 1] === '- extraEnvVars:';
+		const isForParser = (slip: Slip) =>
+			!slip.file.endsWith('.json') && !isInBlock(slip) && !exposesPlaceholder(slip) && !hidesKind(slip);
 		const slips = await someSlips(Number(process.env['QUORUM_SLIPS'] ?? 1500), isForParser);
 		const isRefused = refuses(slips.map(({ text }) => text));
 		refused = slips.filter((_slip, index) => isRefused[index]);

@@ -47,11 +47,11 @@ export function shiftBy(start: number): (range: Range) => Range {
 	return range => ({ start: range.start + start, end: range.end + start });
 }
 
-/** For Kubernetes, CR alone ends a line, and a comment can follow a separator directly. Keeps all offsets. */
+/** For Kubernetes, CR alone ends a line, and a comment can follow a separator directly, except in the first line. Keeps all offsets. */
 export function withPlainBreaks(text: string): string {
 	// A text that was cut in the middle of CRLF ends with CR.
 	return text
 		.replace(/\r$/, '')
 		.replace(/\r(?!\n)/g, '\n')
-		.replace(/^---#.*/gm, line => '---'.padEnd(line.length));
+		.replace(/(?<=\n)---#.*/g, line => '---'.padEnd(line.length));
 }
