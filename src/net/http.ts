@@ -123,23 +123,27 @@ export class PageReader {
 			);
 		}
 		if (code === 'HPE_INVALID_CONSTANT') {
-			return new ProbeError(
-				'protocol',
-				forFrontEnd({
-					commandLine: t(
-						'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: give them with --metrics-endpoints, or as metricsEndpoints of the connection.',
-					),
-					editor: t(
-						'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: set them as metricsEndpoints of the connection.',
-					),
-				}),
-			);
+			return createOnlyGrpcError();
 		}
 		if (code === 'ABORT_ERR' || signal.aborted) {
 			return new ProbeError('deadline', t('The request timed out.'));
 		}
 		return new ProbeError('protocol', t('The HTTP request failed: {0}', messageOf(error)));
 	}
+}
+
+export function createOnlyGrpcError(): ProbeError {
+	return new ProbeError(
+		'protocol',
+		forFrontEnd({
+			commandLine: t(
+				'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: give them with --metrics-endpoints, or as metricsEndpoints of the connection.',
+			),
+			editor: t(
+				'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: set them as metricsEndpoints of the connection.',
+			),
+		}),
+	);
 }
 
 async function readBody(response: IncomingMessage): Promise<string> {

@@ -12,7 +12,7 @@ import { countOwn } from './own-calls.ts';
 import { targetOf } from './target.ts';
 import { GrpcChannel, type Take } from '../../net/grpc.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
-import { PageReader, type Page } from '../../net/http.ts';
+import { createOnlyGrpcError, PageReader, type Page } from '../../net/http.ts';
 import { Message } from '../../base/formats/protobuf.ts';
 import { deadlineError, lookupError, errorOfCall, ProbeError } from '../../net/request-failure.ts';
 import { dialObserved, openSocket, silenceOfTls } from '../../net/socket.ts';
@@ -46,6 +46,8 @@ export class MemberClient {
 	/** Set when `dialTimeoutMs` has passed without any connection, so that later requests do not wait again. */
 	#lateDial: ProbeError | undefined;
 	#front: Promise<Page> | undefined;
+	/** Whether the first call got a response of gRPC. */
+	#speaksGrpc: Promise<boolean> | undefined;
 	#signInAt = 0;
 	/** Whether the member has responded to a request without the token, which it has not issued yet. */
 	#awaitsSignIn = false;
@@ -112,13 +114,22 @@ export class MemberClient {
 	}
 
 	page(path: string, signal = this.#budget.signal): Promise<Page> {
-		return this.#inTime(this.#pages.get(path, signal), signal);
+		return this.#getPage(this.#pages.get(path, signal), signal);
 	}
 
 	/** Sends `calls.status` through the JSON gateway. */
 	statusPage(): Promise<Page> {
 		const { signal } = this.#budget;
-		return this.#inTime(this.#pages.get('/v3/maintenance/status', signal, { fields: {} }), signal);
+		return this.#getPage(this.#pages.get('/v3/maintenance/status', signal, { fields: {} }), signal);
+	}
+
+	/** A port with only gRPC can close the connection before its first bytes arrive, as a port with TLS does. */
+	#getPage(requested: Promise<Page>, signal: AbortSignal): Promise<Page> {
+		const page = requested.catch(async (error: unknown) => {
+			const wasClosed = error instanceof ProbeError && error.silence.cause === 'may-need-tls';
+			throw wasClosed && (await this.#speaksGrpc) ? createOnlyGrpcError() : error;
+		});
+		return this.#inTime(page, signal);
 	}
 
 	/** Throws `ProbeError`. With user and password, requests a token first, once. */
@@ -264,6 +275,10 @@ export class MemberClient {
 	async #send<T>(call: Call<T>, token?: string): Promise<T> {
 		const { signal } = this.#budget;
 		const sent = countOwn(this.endpoint, call.path, this.#grpc.unary(call.path, call.request, token, signal));
+		this.#speaksGrpc ??= sent.then(
+			() => true,
+			(error: unknown) => error instanceof GrpcError,
+		);
 		const answer = await this.#inTime(
 			sent.catch(async error => {
 				throw await this.#silenceOf(error);
