@@ -50,7 +50,7 @@ describe('An API server whose etcd is restored without a higher revision', funct
 		await member.ready();
 		while ((await server.request('GET', path)).status !== 200) await setTimeout(200);
 		const report = await reportNow();
-		assert.match(report.summary ?? '', /its cache is newer than etcd/, JSON.stringify(verdictOf(report, check)));
+		assert.match(report.summary ?? '', /^The cache of the API server is newer than etcd/, report.summary);
 
 		await server.restart();
 		assert.equal(verdictOf(await reportNow(), check).verdict, 'passed');

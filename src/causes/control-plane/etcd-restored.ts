@@ -14,7 +14,7 @@ export default manualCause({
 		const found = findings.find(({ check }) => check === newer);
 		if (found) {
 			yield {
-				because: t('its cache is newer than etcd, which went back to an older revision'),
+				because: t('the cache of the API server is newer than etcd, which went back to an older revision'),
 				evidence: [found.message],
 				action: [manual(found.remedy)],
 				reliesOn: { noSplitBrain: true },
