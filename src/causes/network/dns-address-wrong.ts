@@ -87,7 +87,7 @@ function moveService(address: string): ManualStep[] {
 			},
 		),
 		manual(t('Create the Service again from that file, because its address cannot be changed.'), {
-			calls: [kubectl('replace', '--force', '--filename=kube-dns.yaml')],
+			calls: [kubectl('replace', '--force', '-f', 'kube-dns.yaml')],
 		}),
 	];
 }
