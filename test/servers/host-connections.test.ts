@@ -117,7 +117,7 @@ describe('The connections between hosts with real etcd, systemd and sshd @alone 
 	it('name a path that loses only large packets', async () => {
 		await all.network.dropLargePackets(2);
 		await assertCause(
-			/large packets are lost from .*cp-3.* at port 2380, while small ones pass \(MTU\)/,
+			/^Large packets are lost from .*cp-3.* at port 2380, while small ones pass \(MTU\)/,
 			/Set the MTU/,
 		);
 	});

@@ -129,7 +129,7 @@ describe('A context that is only visible, and never diagnosed @release', functio
 		assert.match(lost.health.sentence, new RegExp(`${first.name} .*already down; quorum is probably lost\\.`));
 		assert.deepEqual(
 			lost.members.map(member =>
-				/^\d+ (s|min) ago: (leader|follower), 3\./.test(describeLapse(member, lost.health, Date.now()).last),
+				/^\d+ (sec|min) ago: (leader|follower), 3\./.test(describeLapse(member, lost.health, Date.now()).last),
 			),
 			[true, true, true],
 		);

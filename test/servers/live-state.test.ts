@@ -66,7 +66,7 @@ describe('A connection that is only visible, and never diagnosed @release', func
 			assert.match(describeLapse(rowOf(hanging), hanging.health, Date.now()).silence, /^no response for [2-4] sec$/);
 			const down = await live.until(state => !rowOf(state).reachable);
 			assert.equal(rowOf(down).silentSince, rowOf(hanging).silentSince);
-			assert.match(describeLapse(rowOf(down), down.health, Date.now()).last, /s ago: follower, 3\.\d/);
+			assert.match(describeLapse(rowOf(down), down.health, Date.now()).last, /sec ago: follower, 3\.\d/);
 			assert.match((await live.untilSteps('etcd/member-down')).because, /is not responding/);
 		} finally {
 			member.resume();

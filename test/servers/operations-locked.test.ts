@@ -63,6 +63,9 @@ const argumentsOf: Readonly<Record<string, readonly string[]>> = {
 	'plan list': [],
 	'plan show': ['none'],
 	'plan resume': ['none'],
+	'plan undo': ['none'],
+	fix: [],
+	apply: ['/dev/null'],
 };
 
 /** Commands that do not connect to etcd. */
@@ -80,7 +83,7 @@ const isLocal = (name: string) =>
 			'plan list',
 			'plan show',
 		],
-		...['events', 'logs', 'capi describe', 'lint', 'upgrade-check', 'inspect'],
+		...['events', 'logs', 'capi describe', 'lint', 'upgrade-check', 'inspect', 'apply'],
 		...['completion', 'export alerts', 'export cronjob', 'history', 'serve', 'undelete'],
 	].includes(name);
 

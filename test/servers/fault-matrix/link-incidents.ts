@@ -28,7 +28,7 @@ const split221 = {
 	fault: 'split-2-2-1',
 	cause: link,
 	says: because('the network has split the members into 3 groups: (rack-0, rack-1), (rack-2, rack-3) and (rack-4)'),
-	advises: [/No group has quorum, which needs 3 voters/],
+	advises: [/No group has quorum, which needs 3 connected voters/],
 	testsPass: [false],
 } as const;
 
@@ -42,7 +42,7 @@ export const linkIncidents: readonly LinkIncident[] = [
 		fault: 'split-3-2',
 		cause: link,
 		says: /2 groups: \(rack-2, rack-3, rack-4\) and \(rack-0, rack-1\).* The cluster is up/,
-		advises: [/The group of rack-2, rack-3 and rack-4 has quorum\. Requests to rack-0 and rack-1 fail/],
+		advises: [/rack-2, rack-3 and rack-4 can still form a quorum\. Requests to rack-0 and rack-1 fail/],
 	},
 	{ fault: 'three-alone', cause: link, says: because(`${all} cannot connect to each other`), testsPass: [false] },
 	{

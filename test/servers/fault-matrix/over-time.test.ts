@@ -88,7 +88,7 @@ describe('history of members @release', function () {
 			}
 			const { causes, code, stdout } = await look(args, cluster);
 			assert.ok(!causes.includes('etcd/crash-loop') && code === 0, stdout);
-			assert.match(stdout.replace(/\s+/g, ' '), /m2 \S+ has restarted 6 times; it last started [\d.]+ sec ago/);
+			assert.match(stdout.replace(/\s+/g, ' '), /m2 has restarted 6 times; it last started [\d.]+ sec ago/);
 			await settle(21_000);
 			const later = await diagnose([...args, '--window', '0']);
 			assert.deepEqual([later.report.causes, later.code], [[], 0], later.stdout);

@@ -77,7 +77,9 @@ async function assertReport(incident: Incident, cluster: Cluster, happened: Happ
 	advises.forEach(advice => assert.match(stdout.replace(/\s+/g, ' '), advice));
 	// The first line and commands are not wrapped.
 	const lines = stdout.trimEnd().split('\n').slice(1);
-	const prose = lines.filter(line => !/^ +((quorum|etcdctl|env|mv) |`--initial-cluster=)/.test(line));
+	const prose = lines.filter(
+		line => !/^ +((quorum|To let Quorum fix it, run: quorum|etcdctl|env|mv) |`--initial-cluster=)/.test(line),
+	);
 	assert.ok(
 		prose.every(line => line.length <= 100 && !line.includes('…  [')),
 		shown,
