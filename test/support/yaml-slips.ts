@@ -170,7 +170,6 @@ export const verdicts = {
 		'a: &x {b: c}\nd: {<<: [*x]}',
 	],
 	refused: [
-		'---#note\nc: d',
 		'a:\n-\tb',
 		'a:\n \tb',
 		'a: b\n\t\nc: d',

@@ -46,6 +46,11 @@ describe('syntax errors', () => {
 		}
 	});
 
+	it('reports a comment that touches the separator only in the first line', () => {
+		assert.deepEqual(shown(`---# note\n${kubeadm}`), ['1: a space is missing after the dash.']);
+		assert.deepEqual(shown(`${pod}---# note\n${kubeadm}`), shown(`${pod}---\n${kubeadm}`));
+	});
+
 	it('agrees with the parser of Kubernetes where the YAML library can differ', () => {
 		const isInvalid = (text: string) =>
 			parseFile({ path: 'f.yaml', text: `${kubeadm}${text}\n` }).problems.some(({ kind }) => kind === 'invalid');
