@@ -130,7 +130,12 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 			await second.run(`sed -i '/^.Service.$/a RestrictAddressFamilies=AF_UNIX' ${unit}
 				systemctl daemon-reload; systemctl --no-block restart etcd`);
 			await until(second, 'journalctl -u etcd --since=-5s | grep "not supported"');
-			await expect(unattended(), 1, /It is only a guess/, /on etcd-2, RestrictAddressFamilies added/);
+			await expect(
+				unattended(),
+				1,
+				/It is only a guess/,
+				/put back this change: .* on etcd-2, set RestrictAddressFamilies/,
+			);
 			assert.match(await approveOnce(), /Changed:\n- Put back \S+ on etcd-2[^]*No cause is left/);
 			assert.equal(await second.run(`cat ${unit}`), before);
 		});

@@ -38,7 +38,7 @@ export function listPutBacks(run: Pick<Run, 'changes'>): OfferedFix[] {
 
 /** Why Quorum offers it, as a sentence. */
 export function describeOffer({ cause, guess }: OfferedFix): string {
-	return cause ? nameCause(cause) : t('A guess: {0}.', guess.entry.text);
+	return cause ? nameCause(cause) : t('As a guess, put back this change: {0}.', guess.entry.text);
 }
 
 function keysOf(fix: Fix): string[] {
