@@ -32,7 +32,8 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 	const awaitHealth = () => until(machines, `${etcdctl} endpoint health`);
 	const breakKey = async host => {
 		await host.run(`chown root ${key}; systemctl --no-block restart etcd`);
-		await until(host, 'journalctl -u etcd --since=-5s | grep "permission denied"');
+		// The old process, which can take seconds to stop, also fails to read the key.
+		await until(host, 'journalctl -u etcd --since=-5s | grep "listener failed.*permission denied"');
 	};
 
 	before(async () => {
@@ -145,7 +146,7 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 			await second.run(`echo ETCD_METRICS=extensive >>/etc/default/etcd; cp ${key} /run/key; truncate -s 100 ${key}`);
 			try {
 				const output = await approveOnce();
-				assert.match(output, /What changed.*\n.*server\.crt on etcd-2, matchesKey true → false/);
+				assert.match(output, /What changed.*\n.*server\.crt on etcd-2, the certificate no longer matches its key/);
 				assert.deepEqual([countJournals(), await second.run('pidof etcd')], [journals, pid], output);
 			} finally {
 				await second.run(`cat /run/key >${key}; sed -i /ETCD_METRICS=/d /etc/default/etcd`);

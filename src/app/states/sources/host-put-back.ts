@@ -4,7 +4,7 @@ import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { proposeOldLines } from '../../../host/changes/old-lines.ts';
 import type { Change } from '../../../model/changes/change.ts';
 import type { Facts } from '../../../model/facts.ts';
-import { textOf } from '../../../model/kubernetes.ts';
+import { fieldOf, textOf } from '../../../model/kubernetes.ts';
 import type { StateItem } from '../../../model/states/kept-state.ts';
 import type { PutBack } from '../../../model/states/suspect-change.ts';
 import { isSecuritySetting } from '../../../procedures/security-settings.ts';
@@ -21,7 +21,7 @@ export function proposeHostPutBack(difference: Difference, { hosts = [] }: Parti
 	if (!machine || machine.state.isSaved || !['kubeadm', 'etcd'].includes(machine.state.distribution)) {
 		return undefined;
 	}
-	if (before?.certificate && before.certificate.der !== after?.certificate?.der) {
+	if (before?.certificate && hasOtherCertificate(before, after)) {
 		return withWarning(proposeOldCertificate(item.name, before.certificate, machine));
 	}
 	if (!after) {
@@ -46,6 +46,16 @@ export function proposeHostPutBack(difference: Difference, { hosts = [] }: Parti
 	return mode === undefined || mode === present || components.length === 0
 		? undefined
 		: withWarning([{ kind: 'set-access', host: machine.name, components, path: after.name, mode }]);
+}
+
+/** A state has no text of a certificate that does not match its key. If only the key has changed, the other fields are as before. */
+function hasOtherCertificate(before: StateItem, after: StateItem | undefined): boolean {
+	if (after?.certificate) {
+		return after.certificate.der !== before.certificate?.der;
+	}
+	return ['subject', 'issuer', 'notAfter'].some(
+		field => fieldOf(after?.content, field) !== fieldOf(before.content, field),
+	);
 }
 
 /** Undefined without a change. */
