@@ -1,7 +1,7 @@
 import { t } from '../../../base/localize.ts';
 import { withoutSecretsIn } from '../../../base/secrets.ts';
 import { conditionOf, needsOf } from '../../../host/analysis/condition.ts';
-import { explainLastRun, finalError } from '../../../host/analysis/last-log.ts';
+import { explainLastRun, explainRun, finalError } from '../../../host/analysis/last-log.ts';
 import { componentIn } from '../../../host/analysis/machine.ts';
 import type { HostComponent, HostProcess, HostState } from '../../../model/host.ts';
 import type { NodeService } from './node-action.ts';
@@ -107,18 +107,25 @@ function hasUnitFailed({ unit, process }: HostComponent): boolean {
 const longestError = 500;
 
 /** With the component's own error, if it has one. */
-export function describeFailedStart(component: string, host: string, progress: Progress, state: HostState): string {
+export function describeFailedStart(
+	component: string,
+	host: string,
+	progress: Progress,
+	{ state, since }: Pick<StartView, 'state' | 'since'>,
+): string {
 	const one = componentIn(state, component);
 	const what =
 		progress === 'exited'
 			? t('{0} on {1} exited after its start.', component, host)
 			: t('{0} on {1} did not become ready.', component, host);
-	const error = one && findOwnError(one, state);
+	const error = one && findOwnError(one, state, since);
 	return error ? `${what} ${t('Its error: {0}', withoutSecretsIn(error).slice(0, longestError))}` : what;
 }
 
-function findOwnError(one: HostComponent, state: HostState): string | undefined {
-	const { reasons, lastError, ending } = explainLastRun(one, state);
+function findOwnError(one: HostComponent, state: HostState, since: number): string | undefined {
+	// The next run can have begun, and not have reached the error yet.
+	const previous = countRuns(one, since) > 1 ? explainRun(one.log?.previous ?? [], one.component) : undefined;
+	const { reasons, lastError, ending } = previous?.ending === 'error' ? previous : explainLastRun(one, state);
 	const logged =
 		(ending === 'error' ? lastError : undefined) ?? reasons[0]?.line ?? finalError(one, state) ?? lastError;
 	return logged ?? (one.process ? one.health?.detail : one.log?.lines.at(-1));

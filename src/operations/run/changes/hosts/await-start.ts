@@ -52,7 +52,9 @@ export async function awaitStart(services: readonly NodeService[], start: Start)
 			if (progress === 'starting') {
 				starting.push(service);
 			} else if (progress === 'exited' || progress === 'late') {
-				failures.push(reportFailure(service, describeFailedStart(service.component, work.name, progress, state)));
+				failures.push(
+					reportFailure(service, describeFailedStart(service.component, work.name, progress, { state, since })),
+				);
 			}
 			areWorking &&= progress === 'works' || progress === 'starting';
 		}
