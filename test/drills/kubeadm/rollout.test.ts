@@ -145,7 +145,12 @@ describe('A rollout to three control planes and a worker', function () {
 			(await readFiles()).map((text, index) => text === files[index]),
 			[false, true, true],
 		);
-		const withoutManager = all => all.map(({ 'kube-controller': _restarted, ...others }) => others);
+		// A failed pod would wait for minutes, so the plan restarts the kubelet of cp-2 if it finds the pod down.
+		const withoutManager = all =>
+			all.map(({ 'kube-controller': _restarted, kubelet, ...others }, index) => ({
+				...others,
+				...(index !== 1 && { kubelet }),
+			}));
 		assert.deepEqual(withoutManager(await readPids()), withoutManager(pids));
 
 		const [, undo] = /To put the other nodes back too, run: quorum (.*) --unlock/.exec(output) ?? assert.fail(output);
