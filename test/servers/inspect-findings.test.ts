@@ -82,7 +82,7 @@ describe('quorum inspect with the files of members that failed one after another
 		const inspected = await inspect(dirs[leader] ?? '');
 		const [message = '', ...more] = messagesOf(inspected, 'uncommitted-entries');
 		assert.equal(more.length, 0);
-		assert.match(message, /1 entry .* They change \/registry\/pods\/default\/not-acknowledged\./);
+		assert.match(message, /1 entry .* discards it\. This affects \/registry\/pods\/default\/not-acknowledged\./);
 	});
 
 	it('reports a missing majority, and two copies of the same member', async () => {

@@ -22,7 +22,7 @@ export default check({
 			if (count > 0) {
 				yield {
 					message: t(
-						'{0}: {1} {1|entry|entries} after the commit index may have been acknowledged. A forced new cluster discards them. {2}',
+						'{0}: {1} {1|entry|entries} after the commit index may have been acknowledged. A forced new cluster discards {1|it|them}. {2}',
 						...[diskLabel(disk), count, contentsOf(disk.log)],
 					),
 					subject: diskSubject(disk),
@@ -37,11 +37,11 @@ function contentsOf({ uncommitted: { kept } }: StoredLog): string {
 	const keys = [...new Set(kept.flatMap(entry => entry.keys))];
 	const named = keys.slice(0, maxNamed).join(', ');
 	if (keys.length === 0) {
-		return t('None of them changes a key.');
+		return t('No key is affected.');
 	}
 	return keys.length > maxNamed
-		? t('They change {0} and {1} more {1|key|keys}.', named, keys.length - maxNamed)
-		: t('They change {0}.', named);
+		? t('This affects {0} and {1} more {1|key|keys}.', named, keys.length - maxNamed)
+		: t('This affects {0}.', named);
 }
 
 /** A new leader starts its term with an empty entry. */

@@ -191,7 +191,7 @@ const cases: readonly Case[] = [
 		check: 'uncommitted-entries',
 		disks: [log({ lastIndex: 1001, uncommitted: { count: 1, kept: [{ ...put, request: 'empty', keys: [] }] } })],
 		severity: 'info',
-		message: /a key/,
+		message: /discards it\. No key is affected/,
 	},
 	{
 		check: 'version-unfit',
