@@ -1,6 +1,6 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { localCommand } from '../../base/shell/local-command.ts';
-import { findFix, needsHosts } from '../../model/changes/find-fix.ts';
+import { findFix, needsHosts, type Fix } from '../../model/changes/find-fix.ts';
 import { listGuesses, type Guess } from '../../model/states/suspect-change.ts';
 import type { CauseOptions } from '../../report/cause-text.ts';
 import type { ChosenSource } from '../choose-source.ts';
@@ -14,8 +14,13 @@ export function fixCommandFor(source: ChosenSource): CauseOptions['fixCommand'] 
 	}
 	return ({ steps }) => {
 		const fix = findFix(steps);
-		return fix && (kind === 'nodes' || !needsHosts(fix)) ? fixCommandOf(source) : undefined;
+		return fix && !isByHand(fix) && (kind === 'nodes' || !needsHosts(fix)) ? fixCommandOf(source) : undefined;
 	};
+}
+
+/** The plan for the certificates of one member only checks what the user has done. */
+function isByHand(fix: Fix): boolean {
+	return fix.kind === 'repair' && fix.repair === 'renew';
 }
 
 function canFix({ kind, flags }: ChosenSource): boolean {
