@@ -4,8 +4,8 @@ export interface NodeFault {
 	readonly title: string;
 	/** The cause in the first sentence of the report: the part after "because". */
 	readonly because: RegExp;
-	/** The file at fault, and a pattern of `grep` for the line. */
-	readonly at?: readonly [file: string, line: string];
+	/** The file at fault, and a pattern of `grep` for the line. Over ssh, the other nodes can show a more exact one. */
+	readonly at?: readonly [file: string, line: string, lineOverSsh?: string];
 	/** Runs while the kubelet and all pods are off, as before a boot. */
 	readonly make: string;
 	/** `make` runs on the running node instead. */
@@ -375,7 +375,7 @@ const pods: readonly NodeFault[] = [
 		name: 'cpu-request',
 		title: 'a request of 250 processors',
 		because: /does not admit.*cpu/,
-		at: [apiServer, 'requests:'],
+		at: [apiServer, 'requests:', 'cpu: 250$'],
 		make: "sed -i 's/cpu: 250m/cpu: 250/' $API",
 		// By then, the kubelet has logged a thousand other lines.
 		until: "kubelet_logged 'admission denied' && sleep 45",

@@ -38,10 +38,10 @@ async function assertDiagnosed(fault: NodeFault): Promise<string> {
 	assertNamesCause(fault, local.stdout);
 	assertNamesCause(fault, remote.stdout);
 	if (fault.at) {
-		const [file, pattern] = fault.at;
-		const line = Number.parseInt(await onNode('cp3', `grep -n -m1 -e '${pattern}' ${file}`));
-		assert.match(local.stdout, new RegExp(`${file}:${line}\\b`));
-		assert.match(remote.stdout, new RegExp(`cp3:${file}:${line}\\b`));
+		const [file, line, lineOverSsh = line] = fault.at;
+		const find = async (pattern: string) => Number.parseInt(await onNode('cp3', `grep -n -m1 -e '${pattern}' ${file}`));
+		assert.match(local.stdout, new RegExp(`${file}:${await find(line)}\\b`));
+		assert.match(remote.stdout, new RegExp(`cp3:${file}:${await find(lineOverSsh)}\\b`));
 	}
 	return local.recording;
 }

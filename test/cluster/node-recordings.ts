@@ -25,9 +25,10 @@ export function writeNodeRecordings(recordings: Record<string, string>): void {
 }
 
 export function assertNamesCause(fault: NodeFault, text: string): void {
-	const [firstLine = ''] = text.split('\n\n');
-	const [, ...reasons] = firstLine.replaceAll('\n', ' ').split(' because ');
-	assert.match(reasons.join(' because '), fault.because, `The first line does not name ${fault.title}:\n${text}`);
+	const [firstLine = ''] = text.split('\n');
+	// A cause without a known effect is a sentence of its own.
+	const reason = firstLine.replace(/^.*? because /, '');
+	assert.match(reason, fault.because, `The first line does not name ${fault.title}:\n${text}`);
 }
 
 /** Keeps the end of each log, the failed probes, and the facts about nodes and members. */
