@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
 import type { Candidate } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
@@ -7,7 +8,7 @@ import type { Explanation } from '../../model/cause.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
-import { numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { covers, numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { podFailureOf } from '../../kubernetes/analysis/backends.ts';
 import {
 	dependencyFacts,
@@ -17,13 +18,14 @@ import {
 	areBarePods,
 } from '../../kubernetes/analysis/dependents.ts';
 import { isControlPlane } from '../../kubernetes/analysis/nodes.ts';
-import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
+import { controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { flagAnchor } from '../../kubernetes/analysis/problem.ts';
 import { isPodReady, lacksPods } from '../../kubernetes/analysis/recovery.ts';
 import { deploymentsWithoutPods } from '../../kubernetes/analysis/workloads/silent-workloads.ts';
 import { describeIdleControllers } from '../../kubernetes/analysis/workloads/instances.ts';
 import { schedulerOf, unseenPods } from '../../kubernetes/analysis/workloads/stalls.ts';
 import { acceptsWrites } from '../../kubernetes/analysis/state.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
 
 const ofPod: readonly CheckId[] = [
 	'kubernetes/control-plane-pod-crashing',
@@ -126,6 +128,16 @@ function reasonOf(facts: Partial<Facts>, name: string, hasLostLease: boolean): R
 		const evidence = detail ? [t('Pod {0}: {1}', first.metadata.name, detail)] : [];
 		return { because: t('{0} {1}', name, words), evidence, action: [inspect], anchor };
 	}
+	const bare = hasLostLease && !first ? listStaticPodNodes(facts) : [];
+	if (bare.length > 0) {
+		const path = `/etc/kubernetes/manifests/${name}.yaml`;
+		return {
+			because: t('{0} has no pod on {1}', name, namesOf(bare)),
+			evidence: [t('The kubelet creates the pod of {0} from {1}, which is probably missing or invalid.', name, path)],
+			action: [inspect],
+			anchor,
+		};
+	}
 	const start = manual(t('Start {0}, or restart it if it hangs. On a managed cluster, contact the provider.', name));
 	return {
 		because: hasLostLease
@@ -135,4 +147,14 @@ function reasonOf(facts: Partial<Facts>, name: string, hasLostLease: boolean): R
 		action: hosts.length > 0 ? [inspect, start] : [start],
 		anchor,
 	};
+}
+
+/** The nodes with a ready pod of kubeadm's API server. The pods of the other components belong beside it. */
+function listStaticPodNodes(facts: Partial<Facts>): string[] {
+	if (installationOf(facts).kind !== 'kubeadm' || !covers(facts.pods, 'kube-system')) {
+		return [];
+	}
+	return controlPlanePods(facts.pods?.objects ?? [], 'kube-apiserver')
+		.filter(isPodReady)
+		.flatMap(pod => nodeNameOf(pod) ?? []);
 }
