@@ -45,16 +45,22 @@ describe('quorum fix with the state of a healthy etcd puts back', function () {
 		await putBack(/Changed: - Put back \S+ca\.crt on etcd-1, etcd-2,? and etcd-3/);
 	});
 
-	it('a deleted file, with its mode', async () => {
+	it('a deleted file, with its mode and without the token that a state hides', async () => {
 		const path = (await host.run(`systemctl cat etcd | sed -n 's/^EnvironmentFile=-*//p'`)).trim();
-		// A state hides the token, and so would not have the whole file.
-		await host.run(`sed -i /TOKEN/d ${path}`);
-		await machines.recordHealthy('--window=1s');
 		const describeFile = () => host.run(`stat -c %a ${path}; cat ${path}`);
 		const original = await describeFile();
 		await restartWith(host, `rm ${path}`);
-		await putBack(/removed this file on purpose.*Changed: - Put back/);
-		assert.equal(await describeFile(), original);
+		await putBack(/removed this file on purpose.*hides initial-cluster-token.*Changed: - Put back/);
+		assert.equal(await describeFile(), original.replace(/.*TOKEN.*\n/, ''));
+	});
+
+	it('a file that was cut off above that token', async () => {
+		const other = cluster.hosts[2];
+		const path = (await other.run(`systemctl cat etcd | sed -n 's/^EnvironmentFile=-*//p'`)).trim();
+		const original = await other.run(`cat ${path}`);
+		await restartWith(other, `sed -i '/LISTEN_CLIENT/,$d' ${path}`);
+		await putBack(/hides initial-cluster-token.*Changed: - Put back/);
+		assert.equal(await other.run(`cat ${path}`), original.replace(/.*TOKEN.*\n/, ''));
 	});
 
 	it('routes that refuse the packets to the peers', async () => {

@@ -1,6 +1,7 @@
 import { parseAddress } from '../../../base/formats/ip.ts';
 import { t } from '../../../base/localize.ts';
 import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
+import { omitLostToken } from '../../../host/changes/cluster-token.ts';
 import { proposeOldLines } from '../../../host/changes/old-lines.ts';
 import type { Change } from '../../../model/changes/change.ts';
 import type { Facts } from '../../../model/facts.ts';
@@ -24,18 +25,36 @@ export function proposeHostPutBack(difference: Difference, { hosts = [] }: Parti
 	if (before?.certificate && hasOtherCertificate(before, after)) {
 		return withWarning(proposeOldCertificate(item.name, before.certificate, machine));
 	}
+	const withoutToken = omitLostToken(before?.text ?? '', after?.text ?? '');
+	if (before && withoutToken !== undefined) {
+		const putBack = proposeForItem({ ...before, text: withoutToken }, after, machine);
+		return putBack && warnOfToken(putBack);
+	}
+	return proposeForItem(before, after, machine);
+}
+
+function warnOfToken({ changes, warning }: PutBack): PutBack {
+	const lost = t('A state hides initial-cluster-token, so the file will lack it. A member with data does not need it.');
+	return { changes, warning: warning === undefined ? lost : `${warning} ${lost}` };
+}
+
+function proposeForItem(
+	before: StateItem | undefined,
+	after: StateItem | undefined,
+	machine: Machine,
+): PutBack | undefined {
 	if (!after) {
-		return proposeDeletedFile(item, machine);
+		return before && proposeDeletedFile(before, machine);
 	}
 	if (!before) {
 		// An empty drop-in sets nothing.
-		const isDropIn = /\.d\/[^/]+$/.test(item.name) && after.text !== undefined;
+		const isDropIn = /\.d\/[^/]+$/.test(after.name) && after.text !== undefined;
 		return isDropIn ? proposeOldText({ ...after, text: '' }, after, machine, true) : undefined;
 	}
-	if (item.name === 'kernel') {
+	if (after.name === 'kernel') {
 		return withWarning(proposeKernelValues(before, after, machine));
 	}
-	if (item.name === 'routes') {
+	if (after.name === 'routes') {
 		return proposeRoutes(before, after, machine);
 	}
 	if (before.text !== after.text) {
