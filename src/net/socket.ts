@@ -15,6 +15,7 @@ import { detailsOf, opensslReason } from '../base/node/errors.ts';
 import type { Access } from './access.ts';
 import { certificateOf, describeCertificate, parsePem } from './certificates.ts';
 import { ProbeError } from './request-failure.ts';
+import { describeAlert } from './tls-alerts.ts';
 
 export interface Opened {
 	readonly socket: Duplex;
@@ -211,15 +212,6 @@ export function silenceOfTls(error: unknown, access: Access): ProbeError {
 			),
 		);
 	}
-	if (/alert internal error/i.test(text)) {
-		return new ProbeError(
-			'tls',
-			t(
-				'The server ended the TLS handshake with an error of its own. It probably cannot load its certificate or key. ({0})',
-				text,
-			),
-		);
-	}
 	if (/key usage bit incorrect/.test(text)) {
 		return new ProbeError(
 			'tls',
@@ -229,23 +221,9 @@ export function silenceOfTls(error: unknown, access: Access): ProbeError {
 			),
 		);
 	}
-	if (/alert (?:protocol version|insufficient security)/i.test(text)) {
-		return new ProbeError('tls', t('The server accepts no TLS version or cipher that Quorum offers. ({0})', text));
-	}
-	// Servers send this alert for both reasons.
-	if (/alert handshake failure|handshake failure on client hello/i.test(text)) {
-		return new ProbeError(
-			'tls',
-			access.cert
-				? t(
-						'The server ended the TLS handshake. Either it has no algorithm in common with Quorum, or it does not accept the client certificate. ({0})',
-						text,
-					)
-				: t(
-						'The server ended the TLS handshake. Either it has no algorithm in common with Quorum, or it requires a client certificate. ({0})',
-						text,
-					),
-		);
+	const alert = describeAlert(text, Boolean(access.cert));
+	if (alert !== undefined) {
+		return new ProbeError('tls', alert);
 	}
 	if (/ALERT|ECONNRESET|EPIPE/.test(code) || /alert/i.test(text)) {
 		return new ProbeError('tls', clientCertificateRefused(access, text));

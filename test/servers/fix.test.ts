@@ -146,6 +146,7 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 			await second.run(`echo ETCD_METRICS=extensive >>/etc/default/etcd; cp ${key} /run/key; truncate -s 100 ${key}`);
 			try {
 				const output = await approveOnce();
+				assert.match(output, /etcd on etcd-2 cannot load its certificate or key/);
 				assert.match(output, /What changed.*\n.*server\.crt on etcd-2, the certificate no longer matches its key/);
 				assert.deepEqual([countJournals(), await second.run('pidof etcd')], [journals, pid], output);
 			} finally {

@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { TlsRequest } from '../access.ts';
 import { ProbeError } from '../request-failure.ts';
+import { describeAlert } from '../tls-alerts.ts';
 
 /** Credentials on a host: PEM files, or a kubeconfig that contains them. */
 export type RemoteIdentity =
@@ -109,10 +110,9 @@ export function tlsFailure(stderr: string): ProbeError | undefined {
 	}
 	const alert = /alert read:fatal:(.*)$/m.exec(stderr)?.[1];
 	if (alert !== undefined) {
-		return new ProbeError(
-			'tls',
-			t('The server rejected the client certificate of this host. ({0})', wholeMessage(alert)),
-		);
+		const words = wholeMessage(alert);
+		const refusal = t('The server rejected the client certificate of this host. ({0})', words);
+		return new ProbeError('tls', describeAlert(`alert ${words}`, true) ?? refusal);
 	}
 	return /wrong version number|packet length too long/.test(stderr)
 		? new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'), 'no-tls')
