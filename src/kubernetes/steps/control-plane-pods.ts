@@ -16,6 +16,7 @@ import { controlPlanePods, flagsOf } from '../analysis/pods.ts';
 import { quoteId, type IdlePod } from '../analysis/workloads/idle-pods.ts';
 import { describeIdleControllers, failsEverywhere, isAboutLease } from '../analysis/workloads/instances.ts';
 import { installationOf } from '../../procedures/find-installation.ts';
+import type { Installation } from '../../procedures/installation.ts';
 
 export interface PodFailure extends IdlePod {
 	readonly variant: Variant;
@@ -46,7 +47,7 @@ export function proposeForPods(
 				(nodeSymptoms.includes(finding.check) && finding.subject.kind === 'object' && finding.subject.name === pod) ||
 				(idle.includes(component) && isAboutLease(finding, [component]));
 			// A pod that has only just started has no finding yet, but needs the same steps.
-			const describe = (): Described => describeFailures(alike, idle, facts);
+			const describe = (): Described => describeFailures(alike, idle, installationOf(facts));
 			const isUnready = component === 'kube-apiserver' && idle.includes(component);
 			return {
 				variant: { ...variant, ...nameFault(reason) },
@@ -71,11 +72,6 @@ export function proposeForPods(
 	);
 }
 
-function findFlag(podName: string, flag: string, { pods }: Partial<Facts>): string | undefined {
-	const pod = controlPlanePods(pods?.objects ?? []).find(({ metadata }) => metadata.name === podName);
-	return pod && flagsOf(pod)[flag];
-}
-
 /** These prove that the flag is set, even if the kubelet could not update the mirror of its pod. */
 const unknownFlags = ['unknown-flag', 'etcd-unknown-flag', 'undefined-flag'];
 
@@ -83,12 +79,13 @@ const unknownFlags = ['unknown-flag', 'etcd-unknown-flag', 'undefined-flag'];
 export function findRunningFlag(
 	name: string,
 	reason: LogReason,
-	facts: Partial<Facts>,
+	{ pods }: Partial<Facts>,
 ): { running?: { value?: string } } {
 	if (reason.flag === undefined) {
 		return {};
 	}
-	const value = findFlag(name, reason.flag, facts);
+	const pod = controlPlanePods(pods?.objects ?? []).find(({ metadata }) => metadata.name === name);
+	const value = pod && flagsOf(pod)[reason.flag];
 	if (unknownFlags.includes(reason.id) || isMasked(value)) {
 		return { running: {} };
 	}
@@ -105,15 +102,7 @@ function isAboutFlag({ anchor, check, severity }: Finding, { component, reason }
 	);
 }
 
-/** A program takes the address of its API server, the CA and its credentials from its kubeconfig. Its permissions are elsewhere. */
-function nameKubeconfig({ component, pod, reason }: PodFailure, facts: Partial<Facts>): string[] {
-	const path = findFlag(pod, 'kubeconfig', facts);
-	const isOfLogin = reason.target === 'api-server' && reason.layer !== 'admission';
-	return isOfLogin && path ? [t('{0} connects with the address and the credentials in {1}.', component, path)] : [];
-}
-
-function describeFailures(alike: readonly PodFailure[], idle: readonly string[], facts: Partial<Facts>): Described {
-	const at = installationOf(facts);
+function describeFailures(alike: readonly PodFailure[], idle: readonly string[], at: Installation): Described {
 	const stopped = idle.filter(name => alike.some(({ component }) => component === name));
 	const nodes = [...new Set(alike.map(({ node }) => node))];
 	const fixes = new Map(
@@ -136,7 +125,6 @@ function describeFailures(alike: readonly PodFailure[], idle: readonly string[],
 		impact: hasApiServer ? 'api-server' : stopped.length > 0 ? 'workloads' : 'redundancy',
 		evidence: [
 			...alike.slice(0, 1).map(({ pod, reason }) => t('Pod {0}: {1}', pod, quoteLine(reason.line))),
-			...alike.slice(0, 1).flatMap(failure => nameKubeconfig(failure, facts)),
 			...(alike.length > 1
 				? [t('These pods are failing in the same way: {0}.', alike.map(({ pod }) => pod).join(', '))]
 				: []),
