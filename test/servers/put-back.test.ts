@@ -50,7 +50,7 @@ describe('quorum fix with the state of a healthy etcd puts back', function () {
 		const describeFile = () => host.run(`stat -c %a ${path}; cat ${path}`);
 		const original = await describeFile();
 		await restartWith(host, `rm ${path}`);
-		await putBack(/removed this file on purpose.*hides initial-cluster-token.*Changed: - Put back/);
+		await putBack(/removed this file on purpose.*did not save initial-cluster-token.*Changed: - Put back/);
 		assert.equal(await describeFile(), original.replace(/.*TOKEN.*\n/, ''));
 	});
 
@@ -59,7 +59,7 @@ describe('quorum fix with the state of a healthy etcd puts back', function () {
 		const path = (await other.run(`systemctl cat etcd | sed -n 's/^EnvironmentFile=-*//p'`)).trim();
 		const original = await other.run(`cat ${path}`);
 		await restartWith(other, `sed -i '/LISTEN_CLIENT/,$d' ${path}`);
-		await putBack(/hides initial-cluster-token.*Changed: - Put back/);
+		await putBack(/did not save initial-cluster-token.*Changed: - Put back/);
 		assert.equal(await other.run(`cat ${path}`), original.replace(/.*TOKEN.*\n/, ''));
 	});
 

@@ -25,7 +25,7 @@ export function proposeHostPutBack(difference: Difference, { hosts = [] }: Parti
 	if (before?.certificate && hasOtherCertificate(before, after)) {
 		return withWarning(proposeOldCertificate(item.name, before.certificate, machine));
 	}
-	const withoutToken = omitLostToken(before?.text ?? '', after?.text ?? '');
+	const withoutToken = omitLostToken(item.name, before?.text ?? '', after?.text ?? '');
 	if (before && withoutToken !== undefined) {
 		const putBack = proposeForItem({ ...before, text: withoutToken }, after, machine);
 		return putBack && warnOfToken(putBack);
@@ -34,7 +34,9 @@ export function proposeHostPutBack(difference: Difference, { hosts = [] }: Parti
 }
 
 function warnOfToken({ changes, warning }: PutBack): PutBack {
-	const lost = t('A state hides initial-cluster-token, so the file will lack it. A member with data does not need it.');
+	const lost = t(
+		'Quorum did not save initial-cluster-token, so the file will lack it. A member with data does not need it.',
+	);
 	return { changes, warning: warning === undefined ? lost : `${warning} ${lost}` };
 }
 
