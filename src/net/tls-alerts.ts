@@ -23,5 +23,7 @@ export function describeAlert(text: string, hasClientCertificate: boolean): stri
 					text,
 				);
 	}
-	return undefined;
+	// A server that cannot verify the signature of a client sends "decrypt error".
+	const isOfCertificate = /alert.*(?:certificate|unknown ca|access denied|decrypt error)/i.test(text);
+	return /alert/i.test(text) && !isOfCertificate ? t('The TLS handshake failed: {0}', text) : undefined;
 }
