@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { copyFile, mkdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
-import { build, type Metafile } from 'esbuild';
+import { build, type Metafile, type Plugin } from 'esbuild';
 import { bundleOptions, libraries } from './bundles.ts';
 import { nodeBuiltins } from './node-builtins.ts';
 import { bundledPackages, noticeOf } from './notice.ts';
@@ -28,6 +28,14 @@ const [maxPackedBytes, maxBytes] = [40_000_000, 120_000_000];
 /** In the binaries of Node.js, this text marks the place that says whether they contain a program. */
 const sentinelFuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
+/** Within one file, esbuild would keep the unused modules of a library that loads on demand, and with them undici. */
+const builtClientNode: Plugin = {
+	name: 'built-client-node',
+	setup(build) {
+		build.onResolve({ filter: /\/client-node\.ts$/ }, () => ({ path: resolve('dist', 'library-client-node.cjs') }));
+	},
+};
+
 const named = process.argv.slice(2);
 const isWanted = (name: string) => named.length === 0 || named.includes(name);
 const unknown = named.find(name => name !== 'npm' && !targets.some(target => target.name === name));
@@ -44,9 +52,10 @@ await mkdir(out);
 await rename(npmPackage, join(out, npmPackage));
 
 const script = join(out, 'quorum.cjs');
-const metafile = await bundle();
-const notice = `${await noticeOf([metafile])}\nThe executables also contain Node.js. Its license: https://github.com/nodejs/node/blob/v${node24Version}/LICENSE\n`;
-const sbom = JSON.stringify(await sbomOf(metafile), undefined, 2);
+const { metafile: ofClientNode } = await build({ ...bundleOptions('library-client-node'), write: false });
+const metafiles = [await bundle(), ofClientNode];
+const notice = `${await noticeOf(metafiles)}\nThe executables also contain Node.js. Its license: https://github.com/nodejs/node/blob/v${node24Version}/LICENSE\n`;
+const sbom = JSON.stringify(await sbomOf(metafiles), undefined, 2);
 const files = [join(out, npmPackage)];
 for (const target of targets.filter(({ name }) => isWanted(name))) {
 	files.push(await executable(target));
@@ -79,7 +88,7 @@ async function bundle(): Promise<Metafile> {
 		format: 'cjs',
 		splitting: false,
 		outfile: script,
-		plugins: [nodeBuiltins, libraries],
+		plugins: [nodeBuiltins, libraries, builtClientNode],
 		define: { ...options.define, QUORUM_CHECKS: JSON.stringify(await readFile('docs/checks.md', 'utf8')) },
 	});
 	return made;
@@ -122,8 +131,8 @@ async function executable({ name, strip, emulator, packages }: (typeof targets)[
 }
 
 /** CycloneDX: Node.js and every bundled package. */
-async function sbomOf(made: Metafile): Promise<unknown> {
-	const folders = [...new Set(bundledPackages(made))].sort();
+async function sbomOf(made: readonly Metafile[]): Promise<unknown> {
+	const folders = [...new Set(made.flatMap(bundledPackages))].sort();
 	const packages = await Promise.all(
 		folders.map(async folder => JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'))),
 	);
