@@ -50,9 +50,11 @@ describe('The command line without VS Code @release', function () {
 		mkdirSync(host);
 		await run('tar', ['-xJf', join(out, 'quorum-linux-x64.tar.xz'), '-C', host]);
 		const program = 'quorum-linux-x64/bin/quorum';
-		for (const [library] of (await run('ldd', [join(host, program)])).matchAll(/\/lib\S+/g)) {
-			mkdirSync(dirname(join(host, library)), { recursive: true });
-			copyFileSync(library, join(host, library));
+		for (const [, name, library] of (await run('ldd', [join(host, program)])).matchAll(/(?:(\S+) => |\t)(\/\S+)/g)) {
+			// The host has no cache of the loader, so it finds libraries only in the default folders.
+			const copy = name === undefined ? join(host, library) : join(host, 'lib', name);
+			mkdirSync(dirname(copy), { recursive: true });
+			copyFileSync(library, copy);
 		}
 		const cluster = await startCluster({ tls: true });
 		try {
