@@ -88,7 +88,9 @@ function listFailing({ explained, facts: { statuses = [] } }: Judged, voters = 0
 		voters > 0 &&
 		statuses.length > voters - quorumOf(voters) &&
 		statuses.every(reply => isDown(reply) && !isOmitted(reply));
-	const isLost = areAllDown || causes.some(({ impact }) => impact === 'outage');
+	// The hosts were read before the poll that found the API server ready.
+	const current = causes.filter(({ cause }) => !kubernetes?.isReady || !cause.startsWith('host/'));
+	const isLost = areAllDown || current.some(({ impact }) => impact === 'outage');
 	return [
 		...(state?.reads === 'fail' || (isLost && !isSilent) ? ['reads' as const] : []),
 		// Writes also fail while reads do, and then return with them.

@@ -34,7 +34,7 @@ export function keepOtherFaults(
 	const outdated = new Set(gone.flatMap(one => filesOf(one, state)));
 	const files = state.files.filter(file => !outdated.has(file));
 	const kubeconfigs = state.kubeconfigs.map(({ health: _outdated, ...kubeconfig }) => kubeconfig);
-	return { ...host, state: { ...state, components, files, kubeconfigs } };
+	return { ...host, state: { ...state, components, files, kubeconfigs, isReduced: true } };
 }
 
 /** Programs that fail together return one after the other, and their symptoms end in any order. */

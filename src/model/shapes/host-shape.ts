@@ -189,6 +189,8 @@ const state = v.object({
 	isRoot: flag,
 	/** It is made from saved output, and lists only the components whose state that shows. */
 	isSaved: v.exactOptional(v.literal(true)),
+	/** The live view has left out the programs and files that a repair has outdated. */
+	isReduced: v.exactOptional(v.literal(true)),
 	/** Parts that were not read, or not completely. Their values prove nothing. */
 	unread: v.array(v.object({ part: v.picklist(hostParts), reason: text })),
 	/** Milliseconds since 1970, by the clock of the host, like all times below. */

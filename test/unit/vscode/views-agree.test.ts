@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { keepCurrentHosts, keepFailingHosts } from '../../../src/app/live/held-hosts.ts';
 import { keepOtherFaults } from '../../../src/app/live/other-faults.ts';
+import { readHostGroups } from '../../../src/app/states/sources/host-items.ts';
+import { atOnce } from '../../../src/base/at-once.ts';
 import { objectOfProblem } from '../../../src/kubernetes/analysis/object-of-finding.ts';
 import { findingFor } from '../../../src/vscode/findings/finding-place.ts';
 import { addHostsOfCards } from '../../../src/vscode/nodes/hosts-of-cards.ts';
@@ -178,6 +180,29 @@ describe('The views of a cluster @ci', () => {
 			findLeft('kubeadm-2-017', ['kube-apiserver', 'kube-scheduler']).filter(name => name.startsWith('kube-')),
 			['kube-scheduler'],
 		);
+	});
+
+	it('do not take the files of a repaired program for deleted', () => {
+		const [host] = readBoth('kubeadm-2-017').onNodes.hosts;
+		const countGroups = each => atOnce(readHostGroups({ hosts: [each] })).length;
+		assert.ok(countGroups(host) > 0);
+		assert.equal(countGroups(keepOtherFaults(host, ['etcd'], ['kube-scheduler'])), 0);
+	});
+
+	it('have no outage while the API server is ready, and only its pod is not yet', async () => {
+		const { onNodes, start } = readBoth('kubeadm-1-003');
+		const { outside } = readBoth('kubeadm-4-011');
+		const isServer = ({ metadata }) => metadata.name === 'kube-apiserver-cp-1';
+		const conditions = [{ type: 'Ready', status: 'False' }];
+		const objects = outside.pods.objects
+			.filter(isServer)
+			.map(pod => ({ ...pod, status: { ...pod.status, conditions } }));
+		const window = await new ReplayedWindow(start).diagnose(onNodes);
+		assert.ok(window.state.course.outage);
+		window.wait(60_000);
+		await window.poll({ apiServerHealth: outside.apiServerHealth, pods: { ...outside.pods, objects } });
+		assert.match(idsIn(window)[0], /^host\//);
+		assert.equal(window.state.course.outage, undefined);
 	});
 
 	it('lose what was read on a host when its member responds again, even without a leader', () => {

@@ -122,7 +122,7 @@ function readGroupsOf({ name: node, state }: Machine): StateGroup[] {
 export function* readHostGroups({ hosts = [] }: Partial<Facts>): Generator<void, StateGroup[]> {
 	const groups: StateGroup[] = [];
 	for (const [machine, twin] of Map.groupBy(machinesOf(hosts), ({ state }) => state.hostname).values()) {
-		const own = machine && !twin ? readGroupsOf(machine) : [];
+		const own = machine && !twin && !machine.state.isReduced ? readGroupsOf(machine) : [];
 		groups.push(...(machine?.state.isSaved ? own.slice(0, 1).map(group => ({ ...group, isComplete: false })) : own));
 		yield;
 	}
