@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { finish, yieldToEventLoop } from '../../base/node/yielding.ts';
 import { explain } from '../../engine/explain.ts';
-import { findNewPart, listFailures, type Failure } from '../../engine/failures.ts';
+import { findNewPart, joinSigns, listFailures, type Failure } from '../../engine/failures.ts';
 import type { StateGroup, StateSummary } from '../../model/states/kept-state.ts';
 import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
@@ -120,16 +120,24 @@ async function compareWithKept<Judged extends WithState>(
 	const [newest] = working;
 	const states = newest ? working : orderOfFailed(stored, summary.takenAt);
 	await yieldToEventLoop();
-	const fault = describeFault(run, newest ? listLacked(failures, newest.summary) : failures, sources);
+	let fault = describeFault(run, newest ? listLacked(failures, newest.summary) : failures, sources);
 	const tried: Judged[] = [];
 	for (let round = 0; round < (newest ? maxRounds : 1); round++) {
 		const earlier: StateGroup[] = [];
+		const used = new Set<StoredState | undefined>();
 		for (const group of groups) {
 			const state = states.filter(each => isEarlier(each, group))[round];
+			used.add(state);
 			earlier.push(...(state ? await reader.read(state, signal) : []).filter(({ name }) => name === group.name));
 		}
 		if (earlier.length === 0) {
 			continue;
+		}
+		// A newer state can already have a fault whose effect came later.
+		const latest = working.find(state => used.has(state));
+		const lacked = latest ? listLacked(failures, latest.summary) : failures;
+		if (joinSigns(lacked).join() !== joinSigns(fault.failures).join()) {
+			fault = describeFault(run, lacked, sources);
 		}
 		const differences = await inSlices(comparing(earlier, groups), signal);
 		const since = Math.min(...earlier.map(({ readAt }) => readAt));

@@ -17,7 +17,7 @@ export interface Relation {
 	readonly isNamed: boolean;
 }
 
-/** What the ranking of changes knows of the failures. It is the same for each earlier state. */
+/** What the ranking of changes knows of the failures. Most earlier states share one. */
 export interface PresentFault {
 	readonly failures: readonly Failure[];
 	/** The differences from what the cluster itself remembers of the things that fail. */

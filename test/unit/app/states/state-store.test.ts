@@ -51,6 +51,20 @@ describe('The kept states of a cluster', () => {
 		assert.equal(listFiles('*.json').length, 2);
 	});
 
+	it('offer the way back for a fault that the last state had, after a more urgent one has joined it', async () => {
+		const setPort = ({ services }) => (objectIn(services, 'web').spec.ports[0].targetPort = 8099);
+		await keepStateOf(later(healthy, -200), signal);
+		await keepStateOf(later(runOf('servers/dns-service-before', setPort), -100), signal);
+		const worse = runOf('servers/dns-service-before', facts => {
+			setPort(facts);
+			facts.nodes.objects[0].status.conditions = [{ type: 'Ready', status: 'False' }];
+		});
+		const [{ entry, isGuess, signs }] = (await compareWithKept(worse)).changes;
+		assert.match(entry.text, /targetPort 8080 → 8099/);
+		assert.ok(isGuess);
+		assert.match(signs.join(), /Service.*web/);
+	});
+
 	it('are not used for another cluster', async () => {
 		await keepStateOf(runOf('nodes/healthy'), signal);
 		assert.equal(listFiles('*.json').length, 1);
