@@ -3,6 +3,7 @@ import { kubectl, manual, type Call, type ManualStep, type Step, type Word } fro
 import type { KubeObject } from '../../model/kubernetes.ts';
 import type { PodFailure } from '../analysis/backends.ts';
 import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
+import { mayHaveEarlierRevision } from '../analysis/workloads/revisions.ts';
 
 /** Saved output may not show the namespace. It was then that of the context. */
 export function scopeOf(namespace: string | undefined): string[] {
@@ -38,12 +39,11 @@ export function repairPod(lists: Lists, pod: KubeObject, { log }: Pick<PodFailur
 			})
 		: manual(t("Read the pod's events, and fix what they report."), { calls: [onObject('describe', pod)] });
 	const workload = lookUp(lists, topWorkload(lists, namedOf(pod)));
-	const wasChanged = workload?.kind !== 'Pod' && workload?.kind !== 'Job' && (workload?.metadata.generation ?? 1) > 1;
-	if (!workload || !wasChanged) {
+	if (!workload || workload.kind === 'Pod' || workload.kind === 'Job' || !mayHaveEarlierRevision(lists, workload)) {
 		return [read];
 	}
 	const undo = manual(
-		t('If it has been failing since the last change to {0} {1}, roll back.', workload.kind, shortName(workload)),
+		t('If it has been failing since the last rollout of {0} {1}, roll back.', workload.kind, shortName(workload)),
 		{
 			calls: [onObject(['rollout', 'undo'], workload)],
 		},

@@ -1,9 +1,8 @@
 import { keyOf, lookUp } from '../../../kubernetes/analysis/lookup.ts';
-import { controllerOf } from '../../../kubernetes/analysis/owners.ts';
-import { inNamespace } from '../../../kubernetes/analysis/selectors.ts';
 import { templateOfRevision } from '../../../kubernetes/analysis/workloads/bad-rollout.ts';
+import { listOwnRevisions } from '../../../kubernetes/analysis/workloads/revisions.ts';
 import type { Facts } from '../../../model/facts.ts';
-import { fieldOf, isWhole, jsonEntriesOf, numberOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { fieldOf, isWhole, jsonEntriesOf, type KubeObject } from '../../../model/kubernetes.ts';
 import type { StateItem } from '../../../model/states/kept-state.ts';
 import { listFieldDifferences } from '../field-differences.ts';
 import type { Difference, Failing } from '../state-source.ts';
@@ -45,19 +44,6 @@ export function listRevisions(facts: Partial<Facts>, failing: Failing): Differen
 			{ source: 'objects', before: { ...withTemplate(workload, previous), writtenAt: 0 }, after, item: after, since },
 		];
 	});
-}
-
-/** Newest first. */
-function listOwnRevisions(
-	{ replicaSets, controllerRevisions }: Partial<Facts>,
-	{ kind, metadata }: KubeObject,
-): KubeObject[] {
-	const numberOfRevision = (each: KubeObject): number =>
-		numberOf(each, 'revision') ?? Number(each.metadata.annotations?.['deployment.kubernetes.io/revision']);
-	const list = kind === 'Deployment' ? replicaSets : controllerRevisions;
-	return inNamespace(list?.objects ?? [], metadata.namespace)
-		.filter(each => controllerOf(each)?.uid === metadata.uid && isWhole(each) && numberOfRevision(each) > 0)
-		.sort((a, b) => numberOfRevision(b) - numberOfRevision(a));
 }
 
 function withTemplate(workload: KubeObject, revision: KubeObject): StateItem {

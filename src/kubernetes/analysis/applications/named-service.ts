@@ -18,6 +18,7 @@ export interface NamedService {
 const lookup =
 	/(?:\blookup|ENOTFOUND|EAI_AGAIN|bad address|resolve host:?|UnknownHostException:|not found in upstream|translate host name) ['"]?([a-z][a-z\d.-]{0,252})(?=['":]| on |$)/;
 const address = /\b([a-z\d][a-z\d.-]{0,252}):(\d{2,5})\b/g;
+const hostName = /[a-z\d-]{1,63}(?:\.[a-z\d-]{1,63}){2,4}/g;
 
 /** An error shows which address an application uses. */
 export function findNamedService(error: string, namespace: string | undefined, lists: Lists): NamedService {
@@ -50,7 +51,12 @@ export function findNamedService(error: string, namespace: string | undefined, l
 				: { service };
 		}
 	}
-	return {};
+	const service = error
+		.match(hostName)
+		?.filter(host => isFullServiceName(host) || /^[\d.]+$/.test(host))
+		.map(host => findService(host, namespace, lists))
+		.find(each => each !== undefined);
+	return service ? { service } : {};
 }
 
 /** Only names that cannot be outside of the cluster: `cart` and `cart.shop.svc`. */

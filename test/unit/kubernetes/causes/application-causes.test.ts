@@ -215,8 +215,21 @@ describe('The cause of a failing container', () => {
 			failing('web'),
 			failing('db', { meta: { labels: { app: 'db' } }, running: crashing({ reason: 'OOMKilled' }) }),
 		];
-		const podLogs = [logOf('web', 'dial tcp 10.96.0.7:5432: connect: connection refused')];
-		assert.deepEqual(reasonsOf({ pods, services: [database], podLogs }), ['a container is running out of memory']);
+		const explainLine = (line: string) => reasonsOf({ pods, services: [database], podLogs: [logOf('web', line)] });
+		for (const line of [
+			'dial tcp 10.96.0.7:5432: connect: connection refused',
+			"wget: can't connect to remote host (10.96.0.7): Connection refused",
+			'error: no reply from db.default.svc.cluster.local.',
+		]) {
+			assert.deepEqual(explainLine(line), ['a container is running out of memory'], line);
+		}
+		for (const line of [
+			'error: no table in db',
+			'error: no reply from db.default.svc.example.com',
+			'error: 10.96.0.70',
+		]) {
+			assert.equal(explainLine(line).length, 2, line);
+		}
 	});
 
 	it('names a port that the Service lacks, and blames no Service for a name outside of the cluster', () => {
