@@ -141,7 +141,9 @@ function findPortMiss(facts: Lists, service: KubeObject): Miss | undefined {
 	return {
 		service,
 		because,
-		...(!isCertain && { evidence: t('A container can listen on a port that it does not declare.') }),
+		...(!isCertain && {
+			evidence: t('This is not certain, because a container can listen on a port that it does not declare.'),
+		}),
 		step: correctPort(facts, service, miss),
 		anchor: withReplacement(
 			fieldAnchor(service, 'spec', 'ports', index, field),

@@ -101,7 +101,10 @@ export function planOfTrials(
 		notes: [...new Set([...reasons, ...prepared.flatMap(each => each.notes)])],
 		...(diffs.length > 0 && { diffs }),
 		diagnosis: { route: routeOf(target), baseline: readBaseline(run), ...(fault && { fault }) },
-		steps: stepsOfTrials(prepared.flatMap(each => each.trials)),
+		steps: stepsOfTrials(
+			prepared.flatMap(each => each.trials),
+			fault !== undefined,
+		),
 		losses: [],
 	};
 }

@@ -6,7 +6,7 @@ import { compareMs } from './judge-trial.ts';
 import type { Trial } from './request.ts';
 
 /** The steps of a plan of changes. Only after the last trial must the fault be gone. */
-export function stepsOfTrials(trials: readonly Trial[]): Step[] {
+export function stepsOfTrials(trials: readonly Trial[], hasFault: boolean): Step[] {
 	const diagnose = { command: '', canRepeat: true, timeoutMs: compareMs };
 	const before: Step = {
 		...diagnose,
@@ -15,11 +15,15 @@ export function stepsOfTrials(trials: readonly Trial[]): Step[] {
 		action: { kind: 'diagnose', when: 'before' },
 	};
 	const steps = trials.flatMap(({ steps: changing, keep }, trial): Step[] => {
+		const mustCure = trial === trials.length - 1;
 		const after: Step = {
 			...diagnose,
 			id: 'diagnose-after',
-			title: t('Diagnose again, and put the old state back if anything got worse'),
-			action: { kind: 'diagnose', when: 'after', mustCure: trial === trials.length - 1 },
+			title:
+				mustCure && hasFault
+					? t('Diagnose again, and undo the change if it did not help or anything got worse')
+					: t('Diagnose again, and put the old state back if anything got worse'),
+			action: { kind: 'diagnose', when: 'after', mustCure },
 		};
 		return [
 			...[...changing, after].map(step => ({ ...step, trial })),

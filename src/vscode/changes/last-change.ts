@@ -36,7 +36,7 @@ export async function readLastChange(cluster: Cluster): Promise<Html | undefined
 	const time = dayAndTime(writtenAt);
 	const sentence =
 		state === 'completed'
-			? t('Last change, at {0}: {1}.', time, title)
+			? t("Quorum's last change, at {0}: {1}.", time, title)
 			: t('The plan "{0}" stopped at {1}, and may have left changes.', title, time);
 	return html`<p class="note actions last-change">
 			<span>${prose(sentence)}</span> <a href="${commandLink(pageCommands.undo, cluster.key, id)}">${t('Undo…')}</a>
