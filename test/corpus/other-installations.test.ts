@@ -52,12 +52,14 @@ function putIn(name: InstallationName, { hosts, ...facts }: Recorded): Recorded 
 		...facts.pods,
 		objects: facts.pods.objects.filter(({ metadata }: Recorded) => !metadata.name.startsWith('etcd-')),
 	};
+	// A host that has only a unit of etcd cannot stand for a node.
+	const nodes = hosts?.filter(({ state }: Recorded) => state?.distribution !== 'etcd') ?? [];
 	return {
 		...facts,
 		etcdAccess,
 		// A step can have the value that the pods of the other nodes have.
 		...(pods && { pods: hosts && renamed[name] ? rename(name, pods) : pods }),
-		...(hosts && renamed[name] && { hosts: hosts.map((host: Recorded) => moveHost(name, host)) }),
+		...(nodes.length > 0 && renamed[name] && { hosts: nodes.map((host: Recorded) => moveHost(name, host)) }),
 	};
 }
 
