@@ -137,19 +137,25 @@ function judgeBest(
 	facts: ApplicationFacts,
 ): (Suspect & Pick<Failure, 'fault'>) | undefined {
 	for (const judge of judges) {
-		let vague;
+		let vague: (Suspect & Pick<Failure, 'fault'>) | undefined;
 		for (const suspect of suspects) {
 			const fault = judge(suspect, facts);
 			if (fault && !fault.isVague) {
 				return { ...suspect, fault };
 			}
-			vague ??= fault && { ...suspect, fault };
+			if (fault && (!vague || countEvidence(fault) > countEvidence(vague.fault))) {
+				vague = { ...suspect, fault };
+			}
 		}
 		if (vague) {
 			return vague;
 		}
 	}
 	return undefined;
+}
+
+function countEvidence({ evidence = [] }: ContainerFault): number {
+	return evidence.length;
 }
 
 function explain(first: Failure, all: readonly Failure[], facts: ApplicationFacts): Proposed {

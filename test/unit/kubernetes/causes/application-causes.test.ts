@@ -115,6 +115,17 @@ describe('The cause of a failing container', () => {
 		assert.match(cause.evidence.join(), /Its last error: error: no license/);
 	});
 
+	it('has that error whichever replica had its log read', () => {
+		const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: 'u', controller: true }];
+		const running = { ready: false, restartCount: 0, state: { running: { startedAt: ago(30) } } };
+		const parts = { meta: { ownerReferences }, container: { readinessProbe: { tcpSocket: { port: 80 } } }, running };
+		for (const name of ['web-a', 'web-b']) {
+			const pods = [failing('web-a', parts), failing('web-b', parts)];
+			const [cause] = diagnosed({ pods, podLogs: [logOf(name, 'error: no license')] }).causes;
+			assert.match(cause.evidence.join(), /Its last error: error: no license/, name);
+		}
+	});
+
 	it('is not the port of a probe that Istio has redirected', () => {
 		const running = { ready: false, restartCount: 0, state: { running: { startedAt: ago(30) } } };
 		const withPath = (path: string) => {
