@@ -2,8 +2,11 @@ import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { covers, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { backendOf } from '../backends.ts';
 import { lookUp, type Lists } from '../lookup.ts';
+import { isPodReady } from '../recovery.ts';
 import { inNamespace } from '../selectors.ts';
+import { findPortMisses, selectorOf } from './service-match.ts';
 
 /** What an error says about the Service that an application calls. */
 export interface NamedService {
@@ -55,8 +58,14 @@ export function findNamedService(error: string, namespace: string | undefined, l
 		.match(hostName)
 		?.filter(host => isFullServiceName(host) || /^[\d.]+$/.test(host))
 		.map(host => findService(host, namespace, lists))
-		.find(each => each !== undefined);
+		.find(each => each !== undefined && missesItsPods(each, lists));
 	return service ? { service } : {};
+}
+
+/** An error can name a Service that works, as for a wrong password. */
+function missesItsPods(service: KubeObject, lists: Lists): boolean {
+	const hasReadyPod = backendOf(lists, service).pods.some(isPodReady);
+	return selectorOf(service) !== undefined && (!hasReadyPod || findPortMisses(lists, service).length > 0);
 }
 
 /** Only names that cannot be outside of the cluster: `cart` and `cart.shop.svc`. */

@@ -8,6 +8,7 @@ import {
 	findErrorLine,
 	lastErrorIn,
 } from '../../../../src/kubernetes/analysis/applications/last-error.ts';
+import { findNamedService } from '../../../../src/kubernetes/analysis/applications/named-service.ts';
 import { clusterChecks } from '../../../../src/kubernetes/checks/index.ts';
 import type { Json, KubeObject } from '../../../../src/model/kubernetes.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
@@ -241,6 +242,17 @@ describe('The cause of a failing container', () => {
 		]) {
 			assert.equal(explainLine(line).length, 2, line);
 		}
+	});
+
+	it('is not a Service that its error only mentions, unless that misses its pods', () => {
+		const container = { ports: [{ containerPort: 5432 }] };
+		const pods = [podOf('db', { meta: { labels: { app: 'db' } }, container })];
+		const isBlamed = (spec: Json) => {
+			const facts = stagedFacts({ pods, services: [{ ...database, spec: { ...database.spec, ...spec } }] });
+			return findNamedService('error: wrong password for 10.96.0.7', 'default', facts).service !== undefined;
+		};
+		const specs = [{}, { selector: {} }, { ports: [{ port: 5432, targetPort: 5433 }] }];
+		assert.deepEqual(specs.map(isBlamed), [false, false, true]);
 	});
 
 	it('names a port that the Service lacks, and blames no Service for a name outside of the cluster', () => {
