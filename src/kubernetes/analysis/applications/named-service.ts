@@ -2,10 +2,9 @@ import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { covers, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
-import { backendOf } from '../backends.ts';
 import { lookUp, type Lists } from '../lookup.ts';
 import { isPodReady } from '../recovery.ts';
-import { inNamespace } from '../selectors.ts';
+import { inNamespace, podsSelected } from '../selectors.ts';
 import { findPortMisses, selectorOf } from './service-match.ts';
 
 /** What an error says about the Service that an application calls. */
@@ -64,8 +63,12 @@ export function findNamedService(error: string, namespace: string | undefined, l
 
 /** An error can name a Service that works, as for a wrong password. */
 function missesItsPods(service: KubeObject, lists: Lists): boolean {
-	const hasReadyPod = backendOf(lists, service).pods.some(isPodReady);
-	return selectorOf(service) !== undefined && (!hasReadyPod || findPortMisses(lists, service).length > 0);
+	const selector = selectorOf(service);
+	if (selector === undefined) {
+		return false;
+	}
+	const pods = podsSelected(lists.pods?.objects ?? [], service.metadata.namespace, selector);
+	return !pods.some(isPodReady) || findPortMisses(lists, service).length > 0;
 }
 
 /** Only names that cannot be outside of the cluster: `cart` and `cart.shop.svc`. */
