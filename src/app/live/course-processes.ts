@@ -4,6 +4,7 @@ import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { containerStatusesOf, controlPlanePods } from '../../kubernetes/analysis/pods.ts';
 import type { Moment, ProcessMemory } from '../../model/course.ts';
 import type { Facts, From } from '../../model/facts.ts';
+import { textOf } from '../../model/kubernetes.ts';
 import { quotaOf } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
 
@@ -18,6 +19,8 @@ interface Reading extends Pick<ProcessMemory, 'sizeBytes' | 'quotaBytes' | 'cert
 	readonly marks?: ProcessMemory['marks'];
 	/** By the clock of its host. */
 	readonly startedAt?: number | undefined;
+	/** A kubelet reports a restart only when the API server is back. */
+	readonly canBeLate?: boolean;
 }
 
 export interface Restart {
@@ -40,8 +43,8 @@ export function followProcesses(
 		const hasRestarted = known.some(([mark, value]) => differs(before.marks[mark], value));
 		const isNew = hasRestarted && !isKnownRestart(before, reading, now.at);
 		if (isNew) {
-			const isPlausible =
-				startedAt !== undefined && startedAt <= now.at && startedAt >= (now.after ?? now.at) - sameRestartMs;
+			const earliest = reading.canBeLate ? 0 : (now.after ?? now.at) - sameRestartMs;
+			const isPlausible = startedAt !== undefined && startedAt <= now.at && startedAt >= earliest;
 			restarts.push({ name, start: isPlausible ? { at: startedAt } : now });
 		}
 		processes.set(name, {
@@ -101,10 +104,12 @@ function readMembers({ statuses = [], metrics = [], certificates = [] }: Partial
 function readPods({ pods }: Partial<Facts>): Reading[] {
 	return controlPlanePods(pods?.objects ?? []).map(pod => {
 		const restarts = containerStatusesOf(pod).reduce((sum, each) => sum + each.restarts, 0);
-		const hasStatus = containerStatusesOf(pod).length > 0;
+		const [status] = containerStatusesOf(pod);
 		return {
 			name: etcdPodsIn([pod])[0]?.memberName || pod.metadata.name,
-			marks: { restarts: hasStatus ? String(restarts) : undefined },
+			marks: { restarts: status && String(restarts) },
+			startedAt: Date.parse(textOf(status?.json, 'state', 'running', 'startedAt') ?? '') || undefined,
+			canBeLate: true,
 		};
 	});
 }

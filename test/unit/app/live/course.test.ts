@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { followProcesses } from '../../../../src/app/live/course-processes.ts';
 import { replay } from '../../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { conditionOf } from '../../../../src/model/kubernetes.ts';
@@ -16,6 +17,7 @@ import {
 	silent,
 	statusOf,
 } from '../../../support/facts.ts';
+import { ago, staticPodOf } from '../../../support/kubernetes-objects.ts';
 import { readScenario } from '../../../support/recordings.ts';
 
 const minute = 60_000;
@@ -216,6 +218,17 @@ describe('The course of a cluster', () => {
 				.see(startedAt(now / 1000 + 2));
 			assert.deepEqual(restarts.timeline, ['restart: m2 restarted']);
 			assert.equal(restarts.see(startedAt(now / 1000 + 5)).timeline.length, 2);
+		});
+
+		it('with the time of a restart that a kubelet reports late', () => {
+			const withRestarts = (restartCount: number) => {
+				const pod = staticPodOf('kube-scheduler', 'cp-1');
+				const containerStatuses = [{ name: 'main', restartCount, state: { running: { startedAt: ago(2) } } }];
+				return { pods: { served: true, objects: [{ ...pod, status: { containerStatuses } }] } };
+			};
+			const { processes } = followProcesses(new Map(), withRestarts(0), { at: now - 2000 });
+			const [{ start }] = followProcesses(processes, withRestarts(1), { at: now }).restarts;
+			assert.deepEqual(start, { at: now - 2 * minute });
 		});
 
 		it('without a cause that was withdrawn', () => {
