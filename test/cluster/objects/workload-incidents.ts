@@ -159,7 +159,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 			'Services are not updated on node-\\d because kube-proxy is failing: its pod \\S+ keeps crashing with "unknown flag: --strict"',
 		),
 		make: lab => lab.sh(breakImage('kube-system', 'daemonset/kube-proxy')),
-		follow: readLogAndRollBack,
+		follow: step => step(/^Roll back DaemonSet/),
 	},
 	{
 		name: 'dns',
