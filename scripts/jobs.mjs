@@ -87,7 +87,12 @@ function jobsOf(suite, { times, cores }) {
 	}));
 }
 
-/** The processes that run these suites. `expected` is the time of each by `times`, if it has one. */
+/** A busy machine needs three times the recorded time. Larger sizes have no limit, because their times are not all recorded. */
+function limitOf({ suite, expected = 0 }) {
+	return suite.isRelease || !['quick', 'ci'].includes(suite.size) ? undefined : Math.max(600, Math.round(6 * expected));
+}
+
+/** The processes that run these suites. `expected` is the time of each by `times`, if it has one. After `limit` seconds, it hangs. */
 export function listJobs(selected, { times = {}, cores = 2 } = {}) {
-	return selected.flatMap(suite => jobsOf(suite, { times, cores }));
+	return selected.flatMap(suite => jobsOf(suite, { times, cores })).map(job => ({ ...job, limit: limitOf(job) }));
 }

@@ -29,14 +29,18 @@ async function runJob(job, { dir, print }) {
 	if (output === undefined) print(`\n=== ${job.name}`);
 	const env = { QUORUM_TEST_COUNTS: countsFile, QUORUM_TEST_ETCD: job.suite.needs?.etcd?.join(',') ?? '' };
 	const grep = job.grep === undefined ? [] : ['--grep', job.grep];
-	const code = await runNode([...job.args, ...grep], { env, output });
+	const signal = job.limit === undefined ? undefined : AbortSignal.timeout(job.limit * 1000);
+	const code = await runNode([...job.args, ...grep], { env, output, signal });
+	const hasHung = signal?.aborted === true;
 	const lines = readFileSync(countsFile, 'utf8').split('\n').filter(Boolean);
 	const counts = lines.map(line => JSON.parse(line));
 	const fileSeconds = Object.assign({}, ...counts.map(each => each.fileSeconds));
-	const result = { ...sumOf(counts), job, fileSeconds, seconds: (performance.now() - since) / 1000 };
+	const result = { ...sumOf(counts), job, hasHung, fileSeconds, seconds: (performance.now() - since) / 1000 };
 	// An error without a failing test, such as a type error or a crash, counts as one failure. So does an early `exit(0)`.
 	const hasReported = lines.length > 0 || job.suite.hasNoTests;
-	if (result.failures.length === 0 && (code !== 0 || !hasReported)) {
+	if (hasHung) {
+		result.failures.push({ title: job.name, error: `no end within ${job.limit} s` });
+	} else if (result.failures.length === 0 && (code !== 0 || !hasReported)) {
 		result.failures.push({ title: job.name, error: `exit code ${code}${hasReported ? '' : ', no result'}` });
 	}
 	if (output !== undefined) print(`\n=== ${job.name}\n${readFileSync(output, 'utf8').trimEnd()}`);
@@ -71,12 +75,13 @@ async function runInLanes(jobs, options) {
 }
 
 /**
- * Runs a failed job again if `options.retried` names it. It gets a new process: its tests share servers, which a failure leaves
- * in an unknown state. If they are `independent`, only the failed ones run. No test gets a third attempt.
+ * Runs a failed job again if `options.retried` names it, or if a tool hung, such as the linter. It gets a new process: its tests
+ * share servers, which a failure leaves in an unknown state. If they are `independent`, only the failed ones run. There is no third attempt.
  */
 async function retry(first, options) {
 	const { job, failures } = first;
-	if (failures.length === 0 || !options.retried.includes(job.name)) return first;
+	const isRetried = options.retried.includes(job.name) || (first.hasHung && job.suite.hasNoTests);
+	if (failures.length === 0 || !isRetried) return first;
 	const onlyFailed = job.suite.independent && failures.every(({ isTest }) => isTest);
 	const titles = failures.map(({ title }) => title.replace(/\W/g, '\\$&'));
 	const second = await runJob({ ...job, grep: onlyFailed ? `^(?:${titles.join('|')})$` : job.grep }, options);

@@ -75,17 +75,20 @@ export function run(command, args, { cwd, env, input } = {}) {
 	});
 }
 
-/** Runs a command with its output in this terminal or in the file `output`; returns the exit code. */
-export function runVisibly(command, args, { cwd, env, output } = {}) {
+/** Runs a command with its output in this terminal or in the file `output`; returns the exit code. `signal` kills it. */
+export function runVisibly(command, args, { cwd, env, output, signal } = {}) {
 	return new Promise((resolve, reject) => {
 		const target = output === undefined ? 'inherit' : openSync(output, 'w');
 		const child = start(command, args, { cwd, env, stdio: ['ignore', target, target] });
+		const kill = () => endChild(child, 'SIGKILL');
+		signal?.addEventListener('abort', kill);
 		child.on('error', reject);
-		child.on('close', (code, signal) => {
+		child.on('close', (code, endedBy) => {
+			signal?.removeEventListener('abort', kill);
 			if (typeof target === 'number') closeSync(target);
 			if (exiting) return;
-			if (signal !== null) console.error(`${[command, ...args].join(' ')}: ended by ${signal}`);
-			resolve(signal === null ? code : 128);
+			if (endedBy !== null) console.error(`${[command, ...args].join(' ')}: ended by ${endedBy}`);
+			resolve(endedBy === null ? code : 128);
 		});
 	});
 }

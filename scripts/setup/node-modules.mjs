@@ -21,6 +21,6 @@ export async function ensureNodeModules() {
 }
 
 /** Runs this Node.js, with its output in this terminal or in the file `output`; returns the exit code. */
-export function runNode(args, { cwd = root, env = {}, output } = {}) {
-	return runVisibly(process.execPath, args, { cwd, env: toolsEnv(env), output });
+export function runNode(args, { cwd = root, env = {}, output, signal } = {}) {
+	return runVisibly(process.execPath, args, { cwd, env: toolsEnv(env), output, signal });
 }

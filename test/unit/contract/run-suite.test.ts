@@ -77,6 +77,28 @@ describe('A run of test files @ci', () => {
 		assert.deepEqual(outcome.failures, ['exit code 0, no result']);
 	});
 
+	/** The process hangs at its first attempt only. */
+	async function runHanging(hasNoTests: boolean) {
+		const mark = JSON.stringify(join(dir, 'mark'));
+		const script = `if (!fs.existsSync(${mark})) { fs.writeFileSync(${mark}, ''); for (;;); }`;
+		const suite = { name: 'sample', size: 'ci', args: ['-e', script], hasNoTests };
+		const [job] = listJobs([suite]);
+		assert.equal(job.limit, 600);
+		const results = await runJobs([{ ...job, limit: 3 }], { dir, lanes: 1, retried: [], print: () => undefined });
+		return summarize([suite], results);
+	}
+
+	it('ends a tool that hangs, repeats it, and lists that', async () => {
+		const { failed, lines } = await runHanging(true);
+		assert.equal(failed, false);
+		assert.match(lines.join('\n'), /^Retried: sample\n +no end within 3 s$/m);
+	});
+
+	it('fails if tests hang', async () => {
+		const { total } = await runHanging(false);
+		assert.deepEqual(total.failures, [{ title: 'sample', error: 'no end within 3 s' }]);
+	});
+
 	it('fails if a suite has no test left', async () => {
 		const { outcome } = await run({ one: { 'slow @release': '' } });
 		assert.deepEqual(outcome.failures, ['no test ran']);
