@@ -189,18 +189,32 @@ describe('The views of a cluster @ci', () => {
 		assert.equal(countGroups(keepOtherFaults(host, ['etcd'], ['kube-scheduler'])), 0);
 	});
 
-	it('have no outage while the API server is ready, and only its pod is not yet', async () => {
+	/** After a repair on cp-1, the API server is ready before its pod is. */
+	async function pollAfterRepair(nodes: string[]) {
 		const { onNodes, start } = readBoth('kubeadm-1-003');
 		const { outside } = readBoth('kubeadm-4-011');
-		const isServer = ({ metadata }) => metadata.name === 'kube-apiserver-cp-1';
-		const conditions = [{ type: 'Ready', status: 'False' }];
-		const objects = outside.pods.objects
-			.filter(isServer)
-			.map(pod => ({ ...pod, status: { ...pod.status, conditions } }));
+		const pod = outside.pods.objects.find(({ metadata }) => metadata.name === 'kube-apiserver-cp-1');
+		const objects = nodes.map(nodeName => ({
+			...pod,
+			metadata: { ...pod.metadata, name: `kube-apiserver-${nodeName}`, uid: nodeName },
+			spec: { ...pod.spec, nodeName },
+			status: { ...pod.status, conditions: [{ type: 'Ready', status: 'False' }] },
+		}));
 		const window = await new ReplayedWindow(start).diagnose(onNodes);
 		assert.ok(window.state.course.outage);
 		window.wait(60_000);
 		await window.poll({ apiServerHealth: outside.apiServerHealth, pods: { ...outside.pods, objects } });
+		return window;
+	}
+
+	it('lose the fault of the only API server as soon as it is ready', async () => {
+		const window = await pollAfterRepair(['cp-1']);
+		assert.doesNotMatch(idsIn(window).join(), /host\//);
+		assert.equal(window.state.course.outage, undefined);
+	});
+
+	it('keep it, without an outage, if another API server can be the one that responds', async () => {
+		const window = await pollAfterRepair(['cp-1', 'cp-2']);
 		assert.match(idsIn(window)[0], /^host\//);
 		assert.equal(window.state.course.outage, undefined);
 	});
