@@ -19,6 +19,7 @@ import {
 } from '../../kubernetes/analysis/applications/exit-faults.ts';
 import { findProbeFault } from '../../kubernetes/analysis/applications/probe-faults.ts';
 import { containerAnchor } from '../../kubernetes/analysis/applications/template-anchor.ts';
+import { lastWordsOf } from '../../kubernetes/analysis/backends.ts';
 import {
 	areBarePods,
 	dependencyFacts,
@@ -136,14 +137,16 @@ function judgeBest(
 	suspects: readonly Suspect[],
 	facts: ApplicationFacts,
 ): (Suspect & Pick<Failure, 'fault'>) | undefined {
+	const hasLastWords = ({ pod, status }: Suspect): boolean =>
+		lastWordsOf(facts.podLogs ?? [], pod, status.name) !== undefined;
 	for (const judge of judges) {
-		let vague: (Suspect & Pick<Failure, 'fault'>) | undefined;
+		let vague;
 		for (const suspect of suspects) {
 			const fault = judge(suspect, facts);
 			if (fault && !fault.isVague) {
 				return { ...suspect, fault };
 			}
-			if (fault && (!vague || countEvidence(fault) > countEvidence(vague.fault))) {
+			if (fault && (!vague || hasLastWords(suspect))) {
 				vague = { ...suspect, fault };
 			}
 		}
@@ -152,10 +155,6 @@ function judgeBest(
 		}
 	}
 	return undefined;
-}
-
-function countEvidence({ evidence = [] }: ContainerFault): number {
-	return evidence.length;
 }
 
 function explain(first: Failure, all: readonly Failure[], facts: ApplicationFacts): Proposed {

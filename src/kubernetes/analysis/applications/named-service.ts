@@ -1,7 +1,7 @@
 import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { nearest } from '../../../base/nearest.ts';
-import { covers, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { covers, coversInDetail, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
 import { lookUp, type Lists } from '../lookup.ts';
 import { isPodReady } from '../recovery.ts';
 import { inNamespace, podsSelected } from '../selectors.ts';
@@ -64,7 +64,7 @@ export function findNamedService(error: string, namespace: string | undefined, l
 /** An error can name a Service that works, as for a wrong password. */
 function missesItsPods(service: KubeObject, lists: Lists): boolean {
 	const selector = selectorOf(service);
-	if (selector === undefined) {
+	if (selector === undefined || !coversInDetail(lists.pods, service.metadata.namespace)) {
 		return false;
 	}
 	const pods = podsSelected(lists.pods?.objects ?? [], service.metadata.namespace, selector);

@@ -255,6 +255,16 @@ describe('The cause of a failing container', () => {
 		assert.deepEqual(specs.map(isBlamed), [false, false, true]);
 	});
 
+	it('is not a mentioned Service whose pods were not read', () => {
+		const facts = stagedFacts({ pods: [], services: [database] });
+		const findIn = (namespaces: string[]) => {
+			const pods = { ...facts.pods, partial: { namespaces } };
+			return findNamedService('error: wrong password for 10.96.0.7', 'web', { ...facts, pods }).service;
+		};
+		assert.equal(findIn(['web']), undefined);
+		assert.equal(findIn(['web', 'default'])?.metadata.name, 'db');
+	});
+
 	it('names a port that the Service lacks, and blames no Service for a name outside of the cluster', () => {
 		const withError = (line: string) =>
 			reasonsOf({ pods: [failing('web')], services: [database], podLogs: [logOf('web', line)] });
