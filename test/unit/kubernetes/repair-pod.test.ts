@@ -22,6 +22,14 @@ describe('The steps for a failing pod of a Deployment that was scaled', () => {
 		assert.doesNotMatch(listSteps(setRevision('1')), /undo/);
 	});
 
+	it('offer none if it keeps no history', () => {
+		const steps = listSteps(facts => {
+			setRevision('2')(facts);
+			objectIn(facts.deployments, 'coredns').spec.revisionHistoryLimit = 0;
+		});
+		assert.doesNotMatch(steps, /undo/);
+	});
+
 	it('offer one after a rollout', () => {
 		assert.match(listSteps(setRevision('2')), /undo/);
 	});

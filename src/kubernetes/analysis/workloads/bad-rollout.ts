@@ -20,6 +20,7 @@ import { controllerOf } from '../owners.ts';
 import { containersOf } from '../pods.ts';
 import { isFinished, isPodReady } from '../recovery.ts';
 import { inNamespace } from '../selectors.ts';
+import { keepsHistory, readRevisionNumber } from './revisions.ts';
 
 /** No pod of the newest revision is ready, but all pods of an earlier one are. */
 export interface BadRollout {
@@ -32,8 +33,6 @@ export interface BadRollout {
 	/** Where they differ. Empty if only values of environment variables do, which are not read. */
 	readonly paths: readonly YamlPath[];
 }
-
-const revisionAnnotation = 'deployment.kubernetes.io/revision';
 
 const byController = memoize((objects: readonly KubeObject[]) =>
 	Map.groupBy(
@@ -71,8 +70,7 @@ function hashOf(pod: KubeObject): string | undefined {
 /** The rollout with which a failing pod came. Only pods that still run prove that a revision works. */
 export function findBadRollout(lists: Lists, pod: KubeObject): BadRollout | undefined {
 	const workload = lookUp(lists, topWorkload(lists, namedOf(pod)));
-	// Without a history, the failing revision is deleted, and with it the way back.
-	if (!workload || !followsTemplate(workload) || numberOf(workload, 'spec', 'revisionHistoryLimit') === 0) {
+	if (!workload || !followsTemplate(workload) || !keepsHistory(workload)) {
 		return undefined;
 	}
 	if (hasReadyTwin(lists, pod) || !coversInDetail(lists.pods, pod.metadata.namespace)) {
@@ -81,22 +79,18 @@ export function findBadRollout(lists: Lists, pod: KubeObject): BadRollout | unde
 	return workload.kind === 'Deployment' ? ofDeployment(lists, workload, pod) : ofDaemonSet(lists, workload, pod);
 }
 
-function revisionOf({ metadata }: KubeObject): number {
-	return Number(metadata.annotations?.[revisionAnnotation]);
-}
-
 function isWorking(pods: readonly KubeObject[]): boolean {
 	return pods.length > 0 && pods.every(isPodReady);
 }
 
 function ofDeployment(lists: Lists, deployment: KubeObject, pod: KubeObject): BadRollout | undefined {
-	const revision = revisionOf(deployment);
+	const revision = readRevisionNumber(deployment);
 	const sets = listOwned(lists.replicaSets, deployment);
-	const failing = sets.find(each => revisionOf(each) === revision);
+	const failing = sets.find(each => readRevisionNumber(each) === revision);
 	const [working] = sets
-		.filter(each => revisionOf(each) < revision && numberOf(each, 'spec', 'replicas') !== 0)
+		.filter(each => readRevisionNumber(each) < revision && numberOf(each, 'spec', 'replicas') !== 0)
 		.filter(each => isWorking(listOwned(lists.pods, each)))
-		.sort((a, b) => revisionOf(b) - revisionOf(a));
+		.sort((a, b) => readRevisionNumber(b) - readRevisionNumber(a));
 	if (!failing || !working || controllerOf(pod)?.uid !== failing.metadata.uid) {
 		return undefined;
 	}
@@ -107,7 +101,7 @@ function ofDeployment(lists: Lists, deployment: KubeObject, pod: KubeObject): Ba
 	}
 	const [from, to] = [failing.metadata.name, working.metadata.name];
 	return {
-		change: { ...rollBackOf(deployment, from, to), revision: revisionOf(working) },
+		change: { ...rollBackOf(deployment, from, to), revision: readRevisionNumber(working) },
 		revision,
 		before,
 		after,
