@@ -5,6 +5,7 @@ import { hostOf } from '../base/hosts.ts';
 import { probeServerName } from '../model/connections/probe-lines.ts';
 import { ProbeError } from './request-failure.ts';
 import { openSocket, portOf, type Opened } from './socket.ts';
+import { refusesCertificate } from './tls-alerts.ts';
 
 /** `openSocket` for a test that etcd may reject. It asks for `probeServerName`, which etcd ignores, but logs with a rejection. */
 export const openProbeSocket: typeof openSocket = async (url, access, context, protocol, signal) => {
@@ -35,7 +36,8 @@ function mayBeUnknownName(error: unknown): boolean {
 	return (
 		error instanceof ProbeError &&
 		error.silence.stage === 'tls' &&
-		!/alert (?:bad certificate|certificate required|unknown ca|handshake failure)/i.test(error.message)
+		!refusesCertificate(error.message) &&
+		!/alert handshake failure/i.test(error.message)
 	);
 }
 

@@ -1,5 +1,10 @@
 import { t } from '../base/localize.ts';
 
+/** Whether the alert in this text refuses the certificate of a client. A server that cannot verify its signature sends "decrypt error". */
+export function refusesCertificate(text: string): boolean {
+	return /alert.*(?:certificate|unknown ca|access denied|decrypt error)/i.test(text);
+}
+
 /** What a server means by the alert in this text. Undefined for the others, with which it refuses the certificate of a client. */
 export function describeAlert(text: string, hasClientCertificate: boolean): string | undefined {
 	if (/alert internal error/i.test(text)) {
@@ -23,7 +28,5 @@ export function describeAlert(text: string, hasClientCertificate: boolean): stri
 					text,
 				);
 	}
-	// A server that cannot verify the signature of a client sends "decrypt error".
-	const isOfCertificate = /alert.*(?:certificate|unknown ca|access denied|decrypt error)/i.test(text);
-	return /alert/i.test(text) && !isOfCertificate ? t('The TLS handshake failed: {0}', text) : undefined;
+	return /alert/i.test(text) && !refusesCertificate(text) ? t('The TLS handshake failed: {0}', text) : undefined;
 }

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { ConnectionOutcome } from '../../model/host.ts';
+import { refusesCertificate } from '../../net/tls-alerts.ts';
 import type { Target } from './targets.ts';
 
 /** One run of curl. */
@@ -110,7 +111,7 @@ function judgeEnd({ text, hasSent }: Output, { service, url }: Target): Connecti
 	}
 	// etcd checks the address and the name of a peer after the handshake, and then closes the connection without an alert.
 	const isPeerRefused = service === 'etcd-peer' && url.startsWith('https:') && hasSent;
-	return isPeerRefused || /alert.*(?:certificate|unknown ca)/.test(text) ? 'certificate-refused' : 'closed';
+	return isPeerRefused || refusesCertificate(text) ? 'certificate-refused' : 'closed';
 }
 
 function findConnectError(text: string): string | undefined {
