@@ -1,10 +1,9 @@
 import { newestOf, sampleValue } from '../../etcd/analysis/counters.ts';
 import { nameOf } from '../../etcd/analysis/names.ts';
 import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
-import { containerStatusesOf, controlPlanePods } from '../../kubernetes/analysis/pods.ts';
+import { containerStatusesOf, controlPlanePods, findStart } from '../../kubernetes/analysis/pods.ts';
 import type { Moment, ProcessMemory } from '../../model/course.ts';
 import type { Facts, From } from '../../model/facts.ts';
-import { textOf } from '../../model/kubernetes.ts';
 import { quotaOf } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
 
@@ -108,7 +107,7 @@ function readPods({ pods }: Partial<Facts>): Reading[] {
 		return {
 			name: etcdPodsIn([pod])[0]?.memberName || pod.metadata.name,
 			marks: { restarts: status && String(restarts) },
-			startedAt: Date.parse(textOf(status?.json, 'state', 'running', 'startedAt') ?? '') || undefined,
+			startedAt: (status && findStart(status)) || undefined,
 			canBeLate: true,
 		};
 	});

@@ -87,6 +87,11 @@ export function isRunning({ json }: ContainerStatus): boolean {
 	return fieldOf(json, 'state', 'running') !== undefined;
 }
 
+/** NaN if the container does not run. */
+export function findStart({ json }: ContainerStatus): number {
+	return Date.parse(textOf(json, 'state', 'running', 'startedAt') ?? '');
+}
+
 /** Quorum default: a component of the control plane is ready this long after its start. */
 export const componentStartMs = 60_000;
 

@@ -8,6 +8,7 @@ import {
 	componentOf,
 	containerStatusesOf,
 	controlPlanePods,
+	findStart,
 	flagsOf,
 	nodeNameOf,
 	staticComponents,
@@ -163,9 +164,9 @@ function listPodStarts(facts: Partial<Facts>): Change[] {
 	return controlPlanePods(facts.hosts ? [] : (facts.pods?.objects ?? [])).flatMap(pod =>
 		containerStatusesOf(pod)
 			.filter(({ ended }) => !ended?.exitCode)
-			.map(({ name, json }): Change => {
-				const at = Date.parse(textOf(json, 'state', 'running', 'startedAt') ?? '');
-				return { kind: 'start', name, node: nodeNameOf(pod), at, components: [name] };
+			.map((status): Change => {
+				const { name } = status;
+				return { kind: 'start', name, node: nodeNameOf(pod), at: findStart(status), components: [name] };
 			}),
 	);
 }

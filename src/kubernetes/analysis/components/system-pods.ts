@@ -1,9 +1,9 @@
 import { memoize } from '../../../base/memoize.ts';
-import { textOf, type KubeObject, type Listing } from '../../../model/kubernetes.ts';
+import { type KubeObject, type Listing } from '../../../model/kubernetes.ts';
 import { findDnsPods } from '../dns.ts';
 import { controllerOf } from '../owners.ts';
 import { isNetworkPlugin } from '../pod-network.ts';
-import { componentOf, containerStatusesOf, controlPlanePods, isRunning, nodeNameOf } from '../pods.ts';
+import { componentOf, containerStatusesOf, controlPlanePods, findStart, isRunning, nodeNameOf } from '../pods.ts';
 import { isFinished, isPodReady } from '../recovery.ts';
 import { inNamespace } from '../selectors.ts';
 import { findUnsettledPods } from '../workloads/unsettled-pods.ts';
@@ -39,7 +39,7 @@ function toSystemPod(pod: KubeObject, program: string): SystemPod[] {
 	if (!status || pod.metadata.deletionTimestamp !== undefined) {
 		return [];
 	}
-	const startedAt = Date.parse(textOf(status.json, 'state', 'running', 'startedAt') ?? '') || 0;
+	const startedAt = findStart(status) || 0;
 	return [{ pod, program, container: status.name, startedAt }];
 }
 

@@ -3,10 +3,10 @@ import type { ClusterView } from '../../../host/reasons/explain-running.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import type { HostComponent } from '../../../model/host.ts';
-import { conditionOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { conditionOf, type KubeObject } from '../../../model/kubernetes.ts';
 import { eventsOf } from '../../events/events.ts';
 import { lookUp } from '../lookup.ts';
-import { containerStatusesOf, type ContainerStatus } from '../pods.ts';
+import { containerStatusesOf, findStart, type ContainerStatus } from '../pods.ts';
 import { acceptsWrites } from '../state.ts';
 
 /** Quorum default: a component that has started renews its lease, or becomes ready, within this time. */
@@ -46,11 +46,6 @@ export function viewFromCluster(
 			? findMessage('kubernetes/control-plane-pod-not-ready', pod.metadata.name)
 			: undefined;
 	return { events, isUnready, idle: findMessage('kubernetes/leader-lost', component) ?? unready };
-}
-
-/** NaN if the container does not run. */
-export function findStart({ json }: ContainerStatus): number {
-	return Date.parse(textOf(json, 'state', 'running', 'startedAt') ?? '');
 }
 
 /** The messages of the recent events that show a failure of a static pod, oldest first. Events name it by another UID. */

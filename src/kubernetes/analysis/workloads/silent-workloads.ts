@@ -12,7 +12,7 @@ import {
 } from '../../../model/kubernetes.ts';
 import { eventsOf } from '../../events/events.ts';
 import { keyOf, topWorkload, type Lists } from '../lookup.ts';
-import { containerStatusesOf } from '../pods.ts';
+import { containerStatusesOf, findStart } from '../pods.ts';
 import { isPodReady } from '../recovery.ts';
 import { refusalsOf } from './refusals.ts';
 import { isOlder } from '../time.ts';
@@ -29,8 +29,7 @@ export function isLastToDropOut(pod: KubeObject, pods: readonly KubeObject[], no
 	const workload = workloadOf(pod);
 	// A pod that was never ready has had the condition since before its containers started.
 	const wasReady = containerStatusesOf(pod).some(
-		({ ready, json }) =>
-			!ready && Date.parse(textOf(json, 'state', 'running', 'startedAt') ?? '') + 2000 < Date.parse(since),
+		status => !status.ready && findStart(status) + 2000 < Date.parse(since),
 	);
 	return (
 		wasReady &&
