@@ -8,7 +8,7 @@ import { readFileSettings } from './settings/read-settings.ts';
  */
 export function omitLostToken(path: string, earlier: string, present: string): string | undefined {
 	// The present text can be invalid. Whatever follows the name there can be the token.
-	if (/initial.cluster.token\W*\w/i.test(present)) {
+	if (!/initial.cluster.token/i.test(earlier) || /initial.cluster.token\W*\w/i.test(present)) {
 		return undefined;
 	}
 	const token = readFileSettings(path, earlier, 'etcd').find(
