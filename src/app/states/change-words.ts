@@ -44,8 +44,9 @@ export function toChangeItem(change: FoundChange, now: number): LeadItem {
 	const by = findWriter(change);
 	const when = at === undefined ? t('After {0}', formatClock(since, now)) : formatClock(at, now);
 	const what = describeChange(change);
+	const writer = by !== undefined && !isOneWrite(change) ? t('last by {0}', by) : by;
 	return {
-		text: by === undefined ? t('{0}: {1}', when, what) : t('{0}, {1}: {2}', when, by, what),
+		text: writer === undefined ? t('{0}: {1}', when, what) : t('{0}, {1}: {2}', when, writer, what),
 		subjects: [item.name],
 		event: nameEvent(difference),
 		...(nodes.length > 0 && { nodes }),
@@ -61,10 +62,12 @@ export function toChangeEntry(change: FoundChange, now: number): ChangeEntry {
 	const { object } = difference.item;
 	const [what, by] = [describeChange(change), findWriter(change)];
 	const subject = object && !difference.after && ({ ...object, kind: 'object', kindName: object.kind } as const);
+	const withWriter = (name: string): string =>
+		isOneWrite(change) ? t('{0} (by {1})', what, name) : t('{0} (last by {1})', what, name);
 	return {
 		id: `${at ?? difference.item.uid ?? ''} ${what}`,
 		kind: 'change',
-		text: by === undefined ? what : t('{0} (by {1})', what, by),
+		text: by === undefined ? what : withWriter(by),
 		...(at === undefined ? { at: now, after: difference.since } : { at }),
 		...(subject && { deleted: subjectKey(subject) }),
 	};
@@ -73,6 +76,12 @@ export function toChangeEntry(change: FoundChange, now: number): ChangeEntry {
 /** The API server records a client without a name as "unknown". Without a time, the last writer is that of an earlier change. */
 function findWriter({ at, difference: { after } }: FoundChange): string | undefined {
 	return at === undefined || after?.by === 'unknown' ? undefined : after?.by;
+}
+
+/** Only the last writer of an object is known. Others can have changed some of its fields before. */
+function isOneWrite({ fields, difference: { before, after } }: FoundChange): boolean {
+	const generations = (after?.generation ?? NaN) - (before?.generation ?? NaN);
+	return fields.length <= 1 || generations === 1 || before?.uid !== after?.uid;
 }
 
 function describeChange({ subject, fields, toClauses, difference, alike }: FoundChange): string {

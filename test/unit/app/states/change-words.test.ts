@@ -55,6 +55,15 @@ describe('The sentence of a change', () => {
 		});
 	}
 
+	it('names only the last writer of several fields, unless one write has changed them', () => {
+		const change = find({ source: 'objects' }, { ...web, by: 'helm' }, { spec: {} }, { spec: { a: 1, b: 2 } });
+		assert.match(toChangeItem(change, 0).text, /^\d\d:\d\d, last by helm: /);
+		assert.match(toChangeEntry(change, 0).text, /\(last by helm\)$/);
+		const { before, after } = change.difference;
+		const once = { ...change.difference, before: { ...before, generation: 4 }, after: { ...after, generation: 5 } };
+		assert.match(toChangeItem({ ...change, difference: once }, 0).text, /^\d\d:\d\d, helm: /);
+	});
+
 	it('has at most one colon beside its time', () => {
 		const change = find(
 			{ source: 'objects' },
