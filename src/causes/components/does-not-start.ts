@@ -52,6 +52,7 @@ export default manualCause({
 	uses: [
 		'pods',
 		'podLogs',
+		'systemLogs',
 		'statuses',
 		'memberLists',
 		'metrics',

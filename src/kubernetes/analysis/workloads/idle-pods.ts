@@ -11,6 +11,7 @@ import { manual } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
+import { explainRejection } from '../components/rejected-certificate.ts';
 import { componentOf, containerStatusesOf, controlPlanePods, flagsOf, isLongUnready, nodeNameOf } from '../pods.ts';
 import { acceptsWrites } from '../state.ts';
 import { listPodWarnings } from './cluster-view.ts';
@@ -35,7 +36,7 @@ export function findIdlePods(facts: Partial<Facts> & Pick<Facts, 'now'>, finding
 		const isIdle = isUnready || lost.some(finding => isAboutLease(finding, [component]));
 		const reason =
 			isIdle && component !== 'etcd' && !isReadOnHost(component, node, facts) && explainIdlePod(pod, isUnready, facts);
-		return reason ? [{ component, node, pod: pod.metadata.name, reason }] : [];
+		return reason ? [{ component, node, pod: pod.metadata.name, reason: explainRejection(reason, pod, facts) }] : [];
 	});
 }
 
