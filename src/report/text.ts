@@ -366,7 +366,7 @@ export function summaryOf(report: Report): string {
 		report.verdicts.filter(each => each.verdict.kind === kind).length;
 	const counts = [count('failed'), count('passed'), count('notApplicable'), count('unknown')] as const;
 	return t(
-		'{0} {0|check|checks}: {1} failed, {2} passed, {3} not applicable, {4} unknown.',
+		'{0} {0|check|checks}: {1} with findings, {2} passed, {3} not applicable, {4} unknown.',
 		report.verdicts.length,
 		...counts,
 	);

@@ -15,6 +15,7 @@ export function toPageMarkdown(page: Incident, quorum: string): string {
 	const { name, report, course } = page;
 	const explained = explain(report);
 	const graded = sortByGrade(explained).filter(({ groups }) => groups.length > 0);
+	const passed = countChecks(report);
 	return documentOf([
 		...listHead(literal(name), page, quorum),
 		report.notes.map(note => `> ⚠ ${literal(note)}`),
@@ -30,7 +31,7 @@ export function toPageMarkdown(page: Incident, quorum: string): string {
 		]),
 		...(report.members.length > 0 ? [[`## ${t('Members')}`], membersTable(report.members)] : []),
 		[`## ${t('Checks')}`],
-		[`- ${countChecks(report)}`, ...listUnknown(report)],
+		[...(passed === '' ? [] : [`- ${passed}`]), ...listUnknown(report)],
 	]);
 }
 

@@ -55,9 +55,10 @@ export function documentOf(
 	return `<!DOCTYPE html>\n<html lang="${languageTag()}">\n${page.html}\n</html>\n`;
 }
 
-/** The findings and the checks that could not run have their own cards. */
+/** The findings and the checks that could not run have their own cards. Empty if none passed. */
 export function countChecks({ verdicts }: Report): string {
-	return t('{0} {0|check|checks} passed', verdicts.filter(({ verdict }) => verdict.kind === 'passed').length);
+	const passed = verdicts.filter(({ verdict }) => verdict.kind === 'passed').length;
+	return passed === 0 ? '' : t('{0} {0|check|checks} passed', passed);
 }
 
 function nameOf({ report }: ReportedRun): string {

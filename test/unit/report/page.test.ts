@@ -30,6 +30,13 @@ describe('The cluster page', () => {
 		assert.match(page, /<output>Without m1: 1 of 3 voters is left\. The cluster loses quorum/);
 	});
 
+	it('counts the checks that have passed, unless there is none', () => {
+		const run = recorded('one-member-down-3.6.json');
+		assert.match(toHtml(run, '1'), /\d+ checks passed/);
+		const verdicts = run.report.verdicts.filter(({ verdict }) => verdict.kind !== 'passed');
+		assert.doesNotMatch(toHtml({ ...run, report: { ...run.report, verdicts } }, '1'), /checks passed/);
+	});
+
 	it('does not call a member without a leader a follower', () => {
 		const page = flat(toHtml(runOf(factsOf({ statuses: each(index => statusOf(index, { leaderId: '0' })) })), '1'));
 		assert.match(page, /<small>no leader<\/small>/);
