@@ -90,6 +90,26 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await window.page.locator('.tab', { hasText: /^prod$/ }).click();
 	});
 
+	it('does not lead to etcd while only an application fails', async () => {
+		const container = { name: 'app', image: 'shop/app:1' };
+		const lastState = { terminated: { exitCode: 1, reason: 'Error', finishedAt: new Date().toISOString() } };
+		const crashed = { ready: false, restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState };
+		await server.create({
+			apiVersion: 'v1',
+			kind: 'Pod',
+			metadata: { name: 'web', namespace: 'default' },
+			spec: { nodeName: 'cp-1', containers: [container] },
+			status: { phase: 'Running', containerStatuses: [{ ...container, imageID: '', ...crashed }] },
+		});
+		const headline = webviewOf(window).locator('header h1', { hasText: 'default/web' });
+		await headline.waitFor({ timeout: 60_000 });
+		await window.screenshot('kubeconfig-application');
+		assert.equal(await webviewOf(window).locator('header a.main').innerText(), 'Diagnose Again');
+		await link('Allow Access to etcd…').waitFor();
+		await server.request('DELETE', '/api/v1/namespaces/default/pods/web?gracePeriodSeconds=0');
+		await headline.waitFor({ state: 'detached', timeout: 60_000 });
+	});
+
 	it('asks before it runs etcdctl, remembers the answer, and takes it back', async () => {
 		await link('Allow Access to etcd…').click();
 		await dialog().getByRole('button', { name: 'Cancel' }).click();

@@ -43,10 +43,12 @@ function listNextSteps(app: App, { key, access }: Cluster, state: ClusterState):
 	const isOnNode = task && needsNodes(shown, 'cause' in task ? task.findings : [task]);
 	const signIn = { label: t('Sign In…'), href: commandLink(pageCommands.editConnection, key, onlyLogin) };
 	const lacksLogin = kind === 'connection' && shown && needsSignIn(shown.report);
+	const repeat = kind === 'nodes' ? action(t('Diagnose Again'), pageCommands.checkNodes) : diagnose;
+	// Access to etcd tells nothing more about an application.
+	const isOfApplication = task && 'cause' in task && task.layer === 'workloads';
 	return [
 		lacksLogin ? signIn : (findNextRepair(state) ?? (line && { ...line, label: t('Go to the Line') })),
-		...(isOnNode ? [nodes, deeper] : [deeper, nodes]),
-		kind === 'nodes' ? action(t('Diagnose Again'), pageCommands.checkNodes) : diagnose,
+		...(isOnNode ? [nodes, deeper, repeat] : isOfApplication ? [repeat, deeper, nodes] : [deeper, nodes, repeat]),
 	];
 }
 
