@@ -31,7 +31,7 @@ export function followChanges(
 	const entries: ChangeEntry[] = [
 		...found.slice(0, maxAtOnce).map(change => toChangeEntry(change, report.takenAt)),
 		...(more > 0 ? [{ id: `more ${report.takenAt}`, kind: 'change', text, at: report.takenAt } as const] : []),
-		...suspects.map(({ entry }) => entry),
+		...suspects.flatMap(({ inTimeline }) => inTimeline),
 	];
 	const added = entries.filter(
 		(entry, index) => ![...changes, ...entries.slice(0, index)].some(({ id }) => id === entry.id),

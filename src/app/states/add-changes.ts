@@ -8,6 +8,7 @@ import { maxItems } from '../leads/find-leads.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
 import { withChangeLead } from './change-lead.ts';
 import { joinChanges, toChangeEntry, toChangeItem, type FoundChange } from './change-words.ts';
+import { joinAcrossHosts, type JoinedChange } from './join-hosts.ts';
 import { describeFault, type PresentFault } from './present-fault.ts';
 import { rankingChanges, type RankedChange } from './rank-changes.ts';
 import type { Difference, StateSource } from './state-source.ts';
@@ -68,9 +69,10 @@ export function* addingChanges<Judged extends Run>(
 	const isAfterFault = ({ difference }: FoundChange): boolean => hadFault && !revisions.includes(difference);
 	// Beside a proved cause, what it does not depend on only distracts.
 	const isProved = failures.every(({ certainty }) => certainty === 'proved') && state !== 'asked';
-	const ranked = (yield* rankingChanges(found, fault, run.report.takenAt))
+	const byHost = (yield* rankingChanges(found, fault, run.report.takenAt))
 		.filter(change => (isAfterFault(change) ? change.isSuspect : !isProved || change.closeness !== 'none'))
 		.toSorted((a, b) => Number(isAfterFault(a)) - Number(isAfterFault(b)));
+	const ranked = joinAcrossHosts(byHost, change => proposePutBack(change, run, sources) !== undefined);
 	if (ranked.length === 0 && (state === undefined || hadFault)) {
 		return { ...run, changes: [] };
 	}
@@ -101,21 +103,21 @@ function preferFirst(first: readonly Difference[], second: readonly Difference[]
 
 /** `failures` are those that it may have caused. */
 function toSuspect(
-	change: RankedChange,
+	change: JoinedChange,
 	failures: readonly Failure[],
-	{ collected: { facts }, report }: Run,
+	run: Run,
 	sources: readonly LeadSource[],
 ): SuspectChange {
-	const { difference, alike } = change;
-	const { before, after } = difference;
+	const { takenAt } = run.report;
+	const { before, after } = change.difference;
 	const mayBeCause = failures.length > 0;
-	const proposals = mayBeCause ? alike.map(each => findSource(sources, each)?.proposePutBack?.(each, facts)) : [];
 	return {
-		entry: toChangeEntry(change, report.takenAt),
-		item: toChangeItem(change, report.takenAt),
+		entry: toChangeEntry(change, takenAt),
+		inTimeline: change.parts.map(part => toChangeEntry(part, takenAt)),
+		item: toChangeItem(change, takenAt),
 		before,
 		after,
-		putBack: joinPutBacks(proposals),
+		putBack: mayBeCause ? proposePutBack(change, run, sources) : undefined,
 		isGuess: mayBeCause && isWorthTry(change, failures),
 		signs: joinSigns(failures),
 	};
@@ -129,7 +131,12 @@ function isWorthTry({ isSuspect, isNamed, closeness }: RankedChange, failures: r
 }
 
 /** A change is put back on all its nodes, or not at all. */
-function joinPutBacks(proposals: readonly (PutBack | undefined)[]): PutBack | undefined {
+function proposePutBack(
+	{ alike }: FoundChange,
+	{ collected }: Run,
+	sources: readonly LeadSource[],
+): PutBack | undefined {
+	const proposals = alike.map(each => findSource(sources, each)?.proposePutBack?.(each, collected.facts));
 	const known = proposals.filter(each => each !== undefined);
 	return known.length === 0 || known.length < proposals.length
 		? undefined

@@ -13,8 +13,10 @@ export interface PutBack {
 /** A change of the report, with what the report does not store. */
 export interface SuspectChange {
 	readonly item: LeadItem;
-	/** The same for the timeline. */
+	/** The same without its time, and with an ID. */
 	readonly entry: ChangeEntry;
+	/** The timeline has one entry for each host on which the change differs. */
+	readonly inTimeline: readonly ChangeEntry[];
 	/** One of the two is missing if the item was created or deleted. */
 	readonly before: StateItem | undefined;
 	readonly after: StateItem | undefined;

@@ -5,7 +5,7 @@ import type { App } from '../app.ts';
 import { canChange } from './can-change.ts';
 import { runChanges } from './run-changes.ts';
 
-/** Opens the plan that puts back a change of the report. `id` is that of its entry in the timeline. */
+/** Opens the plan that puts back a change of the report. `id` is that of its entry. */
 export async function putBack(app: App, key: string, id: string): Promise<PlanEnd | undefined> {
 	const { shown } = app.clusters.stateOf(key);
 	const change = shown?.changes?.find(({ entry }) => entry.id === id);
