@@ -51,7 +51,10 @@ export function listFileFields(before: StateItem, after: StateItem): DescribedFi
 	const { start, removed, added } = changeBetween(before.text.split('\n'), after.text.split('\n'));
 	const [was, is] = [removed, added].map(lines => `${lines.join('\n')}\n`);
 	const field = toFieldChange({ label: t('line {0}', start + 1), before: was, after: is });
-	return field.before === field.after ? [] : [field];
+	if (field.before === field.after) {
+		return [];
+	}
+	return [after.text.trim() === '' ? { ...field, text: t('the file is now empty') } : field];
 }
 
 /** Two fields of an item are findings about its file, and no settings. */

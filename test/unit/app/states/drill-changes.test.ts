@@ -32,6 +32,27 @@ describe('Among the changes of a working day', () => {
 		}
 	});
 
+	it('a setting on all hosts is one guess, although two of them have another change in that file', async () => {
+		const { run } = await compare('etcd-41-003');
+		const [{ item, putBack, inTimeline }, second] = listGuesses(run);
+		assert.match(item.text, /set --tls-max-version to \S+; set --metrics to extensive \(on etcd-3\);/);
+		assert.deepEqual(
+			putBack.changes.map(({ host }) => host),
+			['etcd-1', 'etcd-2', 'etcd-3', 'etcd-4', 'etcd-5'],
+		);
+		assert.deepEqual([inTimeline.length, second], [3, undefined]);
+	});
+
+	it('an emptied file on all hosts is one guess, which gives each host its own lines', async () => {
+		const { run } = await compare('etcd-41-005');
+		const [{ item, putBack }] = listGuesses(run);
+		assert.match(item.text, /and 2 more, the file is now empty$/);
+		assert.equal(putBack.changes.length, 5);
+		for (const change of putBack.changes) {
+			assert.match(applyFileChange(change, ''), new RegExp(`^ETCD_NAME=${change.host}$`, 'm'));
+		}
+	});
+
 	it('none is a guess beside a proved cause that names none', async () => {
 		const { run } = await compare('etcd-701-005');
 		assert.ok(run.changes.some(({ putBack }) => putBack));
