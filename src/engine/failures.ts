@@ -62,12 +62,18 @@ export function hasFault(seen: ReadonlySet<string>, signs: readonly string[]): b
  * that has begun to fail counts even beside many older ones. A new pod of an old one does not.
  */
 export function findNewPart(failure: Failure, seen: ReadonlySet<string>): Failure | undefined {
-	if (!hasFault(seen, failure.signs)) {
+	if (!hasFault(seen, failure.signs) && !wasDown(failure, seen)) {
 		return failure;
 	}
 	const findings = failure.findings.filter(finding => isOfWorkload(finding) && !seen.has(signOf(finding)));
 	const signs = [...new Set(findings.map(signOf))];
 	return signs.length > 0 ? { ...failure, findings, signs, texts: findings.map(({ message }) => message) } : undefined;
+}
+
+/** A component that was already down did not work then, however much its symptoms have changed since. */
+function wasDown({ findings }: Failure, seen: ReadonlySet<string>): boolean {
+	const down = findings.filter(({ check }) => check === 'host/component-down');
+	return down.length > 0 && down.every(finding => seen.has(signOf(finding)));
 }
 
 function isOfWorkload({ subject }: Finding): boolean {

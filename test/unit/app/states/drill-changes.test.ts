@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { explain } from '../../../../src/engine/explain.ts';
+import { findNewPart, listFailures } from '../../../../src/engine/failures.ts';
 import { applyFileChange } from '../../../../src/host/changes/apply-edits.ts';
 import { findChanges } from '../../../../src/model/changes/find-changes.ts';
 import { listGuesses } from '../../../../src/model/states/suspect-change.ts';
@@ -51,6 +53,15 @@ describe('Among the changes of a working day', () => {
 		for (const change of putBack.changes) {
 			assert.match(applyFileChange(change, ''), new RegExp(`^ETCD_NAME=${change.host}$`, 'm'));
 		}
+	});
+
+	it('a state in which a member was already down had its fault, whatever else it showed', async () => {
+		const { run } = await compare('etcd-41-003');
+		const [failure] = listFailures(explain(run.report));
+		const down = failure.signs.filter(sign => sign.startsWith('host/component-down'));
+		assert.ok(2 * down.length < failure.signs.length);
+		assert.equal(findNewPart(failure, new Set(down)), undefined);
+		assert.equal(findNewPart(failure, new Set(down.slice(1))), failure);
 	});
 
 	it('none is a guess beside a proved cause that names none', async () => {
