@@ -130,7 +130,13 @@ function toFaultText(report: Report, explained: Explained, options: TextOptions,
 	const printWith = (changes: number): string =>
 		print(withFirstLead(report, explained, changes), { hygiene: [], risks: errors }, [], true);
 	const fitting = [maxLeadItems, 1].map(printWith).find(text => fitsScreen(text, options.isBrief ? 2 : 0));
-	return fitting ?? printWith(0);
+	return fitting ?? printWith(needsChange(report, explained, options) ? 1 : 0);
+}
+
+/** A change with its old value can be the answer, or the way back. It is worth more than a report that fits the screen. */
+function needsChange(report: Report, { causes }: Explained, { putBackCommand }: TextOptions): boolean {
+	const hasOldValue = splitLeads(report).changed?.items[0]?.event !== undefined;
+	return hasOldValue && (causes[0]?.certainty !== 'proved' || putBackCommand !== undefined);
 }
 
 function isAboutMembers({ causes, risks, members }: Explained): boolean {

@@ -4,6 +4,7 @@ import { findNewPart, listFailures } from '../../../../src/engine/failures.ts';
 import { applyFileChange } from '../../../../src/host/changes/apply-edits.ts';
 import { findChanges } from '../../../../src/model/changes/find-changes.ts';
 import { listGuesses } from '../../../../src/model/states/suspect-change.ts';
+import { fitsScreen, toText } from '../../../../src/report/text.ts';
 import { keptFolder, readDrill } from '../../../drills/store.ts';
 import { compareRuns, listChanges, runOfText } from '../../../support/compared-runs.ts';
 
@@ -62,6 +63,12 @@ describe('Among the changes of a working day', () => {
 		assert.ok(2 * down.length < failure.signs.length);
 		assert.equal(findNewPart(failure, new Set(down)), undefined);
 		assert.equal(findNewPart(failure, new Set(down.slice(1))), failure);
+	});
+
+	it('the first stays in a text that is longer than the screen', async () => {
+		const text = toText((await compare('etcd-41-005')).run.report);
+		assert.ok(!fitsScreen(text));
+		assert.match(text, /What changed .*\n.*the file is now empty/);
 	});
 
 	it('none is a guess beside a proved cause that names none', async () => {
