@@ -265,7 +265,8 @@ function ofGo(line: string): LogLine | undefined {
 	if (kind === '' || (/rror$/.test(kind) && kind !== 'fatal error' && !isArguments)) {
 		return undefined;
 	}
-	return lineOf(kind === 'panic' ? 'panic' : 'fatal', undefined, msg, {});
+	// The word for a bad access to memory says nothing alone.
+	return lineOf(kind === 'panic' ? 'panic' : 'fatal', undefined, msg === 'fault' ? line : msg, {});
 }
 
 /** Takes level, message and error from the beginning of a line that is truncated or too long. */

@@ -4,6 +4,7 @@ import { describeDenial, readDenial, restoreRole } from '../../logs/denial.ts';
 import type { LogReason } from '../../logs/explain.ts';
 import { findMatchingWarning } from '../../logs/start-failure.ts';
 import { quoteLine } from '../../logs/quote-line.ts';
+import type { Step } from '../../model/action.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { kubeconfigOf } from '../analysis/certificates.ts';
@@ -66,9 +67,16 @@ function explainError(errors: readonly OngoingError[], one: HostComponent, machi
 		? { ...fromLog(known, one, machine), evidence: describeError(error, one, machine) }
 		: quoteOngoing(error, one, machine);
 	// It works, so nothing is restarted for it.
-	const steps = found.steps.filter(({ kind }) => kind === 'manual');
+	const advice = found.steps.filter(({ kind }) => kind === 'manual');
+	const steps = known?.isOfClient || known?.target === 'etcd-peer' ? advice.map(withoutHost) : advice;
 	const urgentIf = known?.isOfClient ? t('this client matters') : undefined;
 	return { ...found, ...errorRecurs(), steps, stillWorks: true, urgentIf };
+}
+
+/** Advice about a client or a peer is not for the host that logs its error. A command still runs there. */
+function withoutHost(step: Step): Step {
+	const { host: _host, ...anywhere } = step;
+	return step.calls?.length ? step : anywhere;
 }
 
 function explainIdle(

@@ -74,7 +74,10 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					counts: 'if-lasting',
 					target: 'etcd-peer',
 					because: 'a peer connects from {1}, which is not in its peer certificate',
-					remedy: remedies.certificateNames,
+					remedy: composed(
+						'The certificate is that of the peer at {1}. If its host got this address by mistake, give it the former one. Otherwise, go on there.',
+						remedies.certificateNames,
+					),
 					variants: [
 						{
 							...inK3s,

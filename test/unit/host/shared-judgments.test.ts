@@ -77,6 +77,19 @@ describe('A step', function () {
 		assert.deepEqual([check.isProof, removal.discardsData, location], [true, true, undefined]);
 	});
 
+	it('advises the peer with a new address, and not the members that reject it', () => {
+		const { steps } = judgeRecorded('etcd-41-010/ssh').causes.find(({ cause }) => cause === 'host/error-recurs');
+		assert.deepEqual(
+			steps.map(({ host }) => host),
+			[undefined],
+		);
+		assert.match(steps[0].text, /^The certificate is that of the peer at 10\.78\.0\.113\./);
+	});
+
+	it('quotes more than one word of a crash on a truncated database', () => {
+		assert.ok(judgeRecorded('etcd-41-011/ssh').causes[0].evidence.includes('fatal error: fault'));
+	});
+
 	it('does not give an etcd without settings a data directory', () => {
 		const [{ action }] = judgeRecorded('etcd-2-006/ssh').causes;
 		assert.match(action, /former data directory/);
