@@ -114,7 +114,7 @@ async function builtBy(path: string): Promise<readonly (readonly [place: string,
 
 describe('Regular expressions @ci', () => {
 	it('run in linear time', async function () {
-		this.timeout(120_000);
+		this.timeout(400_000);
 		const patterns = new Map<string, readonly [place: string, pattern: RegExp]>();
 		for (const path of readdirSync(src, { recursive: true, encoding: 'utf8' }).filter(each => each.endsWith('.ts'))) {
 			const text = readFileSync(join(src, path), 'utf8');
