@@ -11,10 +11,13 @@ function findRightCauses(accesses: readonly Judged[]) {
 export const sameFaultId: Invariant<readonly Judged[]> = {
 	title: 'One fault has the same ID for every access that shows its reason',
 	check(accesses, count) {
+		const hasNewAddress = accesses.some(({ drill }) => drill.faults.some(({ target }) => target === 'address'));
 		const faults = [...findRightCauses(accesses)]
 			.map(([access, { fault }]) => [access, fault])
 			// This one only quotes an error.
-			.filter(([, fault]) => fault !== 'component-fails');
+			.filter(([, fault]) => fault !== 'component-fails')
+			// The peers log only that a certificate lacks the address, and not which of the two has changed.
+			.filter(([access, fault]) => !(hasNewAddress && access === 'saved' && fault === 'certificate-unusable'));
 		if (faults.length > 1) count('a fault with several accesses');
 		assert.ok(new Set(faults.map(([, fault]) => fault)).size <= 1, faults.join(' '));
 	},
