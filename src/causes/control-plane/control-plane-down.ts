@@ -1,5 +1,6 @@
 import { isAuthorizationError } from '../../kubernetes/analysis/components/kubelet-errors.ts';
 import { aboutNode, nodeOfLog, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
+import { controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
 import { worksOnHost } from '../../host/analysis/node-condition.ts';
@@ -13,15 +14,19 @@ export default manualCause({
 	id: 'kubernetes/control-plane-down',
 	title: 'Control plane is not running on a node',
 	needs: ['podLogs'],
-	uses: ['pods', 'hosts'],
+	uses: ['pods', 'hosts', 'apiServerHealth'],
 	acceptsPartial: true,
 	explains: nodeSymptoms,
 	*find({ podLogs, pods, ...facts }, findings) {
 		const refused = podLogs.filter(
 			each => each.lines.some(isAuthorizationError) && !worksOnHost(nodeOfLog(each, pods), facts),
 		);
+		const servers = controlPlanePods(pods?.objects ?? [], 'kube-apiserver').map(nodeNameOf);
 		for (const [node, logs] of Map.groupBy(refused, log => nodeOfLog(log, pods))) {
-			const hasEtcd = logs.some(({ container }) => container === 'etcd');
+			// If this node has the only API server, that is the one which has just responded.
+			const isServing =
+				facts.apiServerHealth?.readyz.ok === true && servers.length > 0 && servers.every(each => each === node);
+			const hasEtcd = !isServing && logs.some(({ container }) => container === 'etcd');
 			yield {
 				because: hasEtcd
 					? t('etcd or the API server on {0} is not running', node)
