@@ -14,6 +14,7 @@ export { default as customResourceFails } from './workloads/custom-resource-fail
 export { default as diskStalls } from './nodes/disk-stalls.ts';
 export { default as dnsAddressWrong } from './network/dns-address-wrong.ts';
 export { default as dnsDown } from './network/dns-down.ts';
+export { default as dnsServiceMissing } from './network/dns-service-missing.ts';
 export { default as doesNotStart } from './components/does-not-start.ts';
 export { default as etcdPeerLost } from './network/etcd-peer-lost.ts';
 export { default as etcdPodFails } from './components/etcd-pod-fails.ts';

@@ -79,6 +79,7 @@ export const clusterTies: readonly TieRule[] = [
 			'kubernetes/api-service-down',
 			'kubernetes/dns-down',
 			'kubernetes/dns-address-wrong',
+			'kubernetes/dns-service-missing',
 			'kubernetes/component-without-access',
 			'kubernetes/application-etcd-down',
 			'kubernetes/volume-not-mounted',

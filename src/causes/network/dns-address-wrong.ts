@@ -8,6 +8,7 @@ import { findCrash } from '../../kubernetes/analysis/applications/exit-faults.ts
 import { dependencyFacts, dependentChecks, dependentsOf } from '../../kubernetes/analysis/dependents.ts';
 import {
 	dnsFacts,
+	dnsService,
 	findConfiguredDns,
 	findWrongDns,
 	isSetEverywhere,
@@ -75,7 +76,6 @@ export default manualCause({
 
 /** No kubelet and no pod has to restart. */
 function moveService(address: string): ManualStep[] {
-	const service = { kind: 'Service', namespace: 'kube-system', name: 'kube-dns' };
 	return [
 		manual(
 			t(
@@ -83,7 +83,7 @@ function moveService(address: string): ManualStep[] {
 				address,
 			),
 			{
-				calls: [onObject('get', service, '--output=yaml')],
+				calls: [onObject('get', dnsService, '--output=yaml')],
 			},
 		),
 		manual(t('Create the Service again from that file, because its address cannot be changed.'), {

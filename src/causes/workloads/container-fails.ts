@@ -196,7 +196,7 @@ function explain(first: Failure, all: readonly Failure[], facts: ApplicationFact
 
 function breaksDns({ id, proposed }: Candidate): boolean {
 	const isOfServers = proposed.breaks?.some(({ program }) => program === 'coredns') === true;
-	return isOfServers || id === 'kubernetes/dns-down' || id === 'kubernetes/dns-address-wrong';
+	return isOfServers || /^kubernetes\/dns-(?:down|address-wrong|service-missing)$/.test(id);
 }
 
 function explainsService({ findings }: Candidate, service: KubeObject | undefined): boolean {

@@ -4,7 +4,7 @@ import { yamlObjectOf } from '../../host/etcd-setup.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Location } from '../../model/finding.ts';
 import type { HostState } from '../../model/host.ts';
-import { covers, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { covers, itemsOf, numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import type { HostComponent } from '../../model/shapes/host-component-shape.ts';
 import { findByName } from './lookup.ts';
 
@@ -27,11 +27,42 @@ export const dnsFacts = ['kubeletAccess', 'kubeadmConfig', 'nodes', 'daemonSets'
 /** Source: kubeadm. It stays in a file that was written for the default range of Services. */
 const defaultAddress = '10.96.0.10';
 
+export const dnsService = { apiVersion: 'v1', kind: 'Service', namespace: 'kube-system', name: 'kube-dns' } as const;
+
+function addressOf(service: KubeObject | undefined): string {
+	return textOf(service, 'spec', 'clusterIP') ?? '';
+}
+
+/** CoreDNS, if no Service serves DNS, and the one address of a Service that the kubelets give to their pods. */
+export function findLostDnsService(facts: Partial<Facts>): { server: KubeObject; address: string } | undefined {
+	const { services, deployments } = facts;
+	const server = deployments && findByName(deployments, dnsService.namespace, 'coredns');
+	const range = /^\d+\.\d+\./.exec(addressOf(services && findByName(services, 'default', 'kubernetes')))?.[0];
+	if (!services || !covers(services) || !server || range === undefined || mayHaveLocalCache(facts)) {
+		return undefined;
+	}
+	// Another server has taken its place.
+	if (numberOf(server, 'spec', 'replicas') === 0) {
+		return undefined;
+	}
+	const [address, other] = new Set(listKubelets(facts).flatMap(({ addresses }) => addresses));
+	const isOfDns = (service: KubeObject): boolean =>
+		addressOf(service) === address ||
+		(service.metadata.namespace === dnsService.namespace &&
+			itemsOf(service, 'spec', 'ports').some(port => numberOf(port, 'port') === 53));
+	const exists = findByName(services, dnsService.namespace, dnsService.name) || services.objects.some(isOfDns);
+	return address?.startsWith(range) && other === undefined && !exists ? { server, address } : undefined;
+}
+
+/** NodeLocal DNSCache serves an address on each node, which only a host shows. */
+function mayHaveLocalCache({ daemonSets }: Partial<Facts>): boolean {
+	return !daemonSets || !covers(daemonSets) || daemonSets.objects.some(({ metadata }) => /dns/i.test(metadata.name));
+}
+
 /** Only for an address that is meant for a Service: any other can be a DNS server outside of the cluster. */
 export function findWrongDns(facts: Partial<Facts>): WrongDns[] {
 	const { services } = facts;
-	const addressOf = (service: KubeObject | undefined): string => textOf(service, 'spec', 'clusterIP') ?? '';
-	const expected = addressOf(services && findByName(services, 'kube-system', 'kube-dns'));
+	const expected = addressOf(services && findByName(services, dnsService.namespace, dnsService.name));
 	const range = /^\d+\.\d+\./.exec(expected)?.[0];
 	if (!services || !covers(services) || range === undefined) {
 		return [];
@@ -59,7 +90,7 @@ interface Kubelet extends Pick<WrongDns, 'name' | 'node' | 'isAssumed'> {
 
 /** From the hosts, else from the kubelets themselves, else from their ConfigMap. */
 function listKubelets(facts: Partial<Facts>): Kubelet[] {
-	const { hosts = [], kubeletAccess = [], nodes, daemonSets } = facts;
+	const { hosts = [], kubeletAccess = [], nodes } = facts;
 	const ofHosts = machinesOf(hosts).flatMap(machine => {
 		const { name, state } = machine;
 		const kubelet = componentIn(state, 'kubelet');
@@ -67,9 +98,7 @@ function listKubelets(facts: Partial<Facts>): Kubelet[] {
 			? [{ name, node: state.nodeName, isAssumed: false, addresses: readClusterDns(kubelet, state), machine }]
 			: [];
 	});
-	// NodeLocal DNSCache serves an address on each node, which only a host shows.
-	const hasLocalCache = !covers(daemonSets) || daemonSets?.objects.some(({ metadata }) => /dns/i.test(metadata.name));
-	if (ofHosts.length > 0 || hasLocalCache) {
+	if (ofHosts.length > 0 || mayHaveLocalCache(facts)) {
 		return ofHosts;
 	}
 	const served = kubeletAccess.flatMap(({ node, config }) =>

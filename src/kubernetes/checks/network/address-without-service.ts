@@ -10,7 +10,13 @@ import {
 	listOtherPorts,
 	parseAddress,
 } from '../../analysis/applications/named-service.ts';
-import { dnsFacts, findConfiguredDns, findWrongDns } from '../../analysis/dns-of-nodes.ts';
+import {
+	dnsFacts,
+	dnsService,
+	findConfiguredDns,
+	findLostDnsService,
+	findWrongDns,
+} from '../../analysis/dns-of-nodes.ts';
 import { kubeletConfigMap } from '../../analysis/kubeadm/kubelet-config-map.ts';
 import type { Lists } from '../../analysis/lookup.ts';
 import { called, subjectOfObject } from '../../analysis/problem.ts';
@@ -27,11 +33,19 @@ export default check({
 	remedy: 'Correct the address or the port in this setting, or in the Service.',
 	severity: 'warning',
 	needs: ['services', 'pods'],
-	uses: ['hosts', 'savedObjects', ...dnsFacts],
+	uses: ['hosts', 'savedObjects', 'deployments', ...dnsFacts],
 	acceptsPartial: true,
 	*run(facts) {
 		if (!facts.hosts && !facts.savedObjects && !facts.kubeletAccess?.length && !findConfiguredDns(facts)) {
 			yield { notApplicable: t('Only hosts, kubelets and saved output show these settings.') };
+		}
+		const lost = findLostDnsService(facts);
+		if (lost) {
+			yield {
+				message: t('clusterDNS is {0}, but the Service kube-dns does not exist.', lost.address),
+				subject: subjectOfObject(dnsService),
+				severity: 'error',
+			};
 		}
 		const wrong = findWrongDns(facts);
 		for (const { name, address, expected, location } of wrong.filter(({ isAssumed }) => !isAssumed)) {

@@ -14,6 +14,33 @@ describe('With only a kubeconfig', () => {
 		assert.match(steps[0].text, /^First check that clusterDNS is 10\.96\.0\.10/);
 	});
 
+	it('a deleted DNS Service is the cause, and is created with its former address', () => {
+		const [{ cause, action }] = judgeRecorded('kubeadm-42-000/kubeconfig').causes;
+		assert.equal(cause, 'kubernetes/dns-service-missing');
+		assert.match(action, /expose deployment\/coredns --name=kube-dns --cluster-ip=10\.96\.0\.10/);
+	});
+
+	it('it is not missed beside another Service, a cache or a stopped CoreDNS, in modelled variants', () => {
+		const rename = facts => (objectIn(facts.services, 'kube-dns').metadata.name = 'coredns');
+		const cache = facts => {
+			drop(facts.services, name => name === 'kube-dns');
+			objectIn(facts.daemonSets, 'kube-proxy').metadata.name = 'node-local-dns';
+		};
+		const isBlamed = edit => judgeRecorded(healthy, edit).causes.some(({ cause }) => cause.includes('dns-service'));
+		const remove = facts => drop(facts.services, name => name === 'kube-dns');
+		const stop = facts => {
+			remove(facts);
+			objectIn(facts.deployments, 'coredns').spec.replicas = 0;
+		};
+		assert.deepEqual([rename, cache, stop, remove].map(isBlamed), [false, false, false, true]);
+	});
+
+	it('the only API server is not called down while it responds', () => {
+		const { text } = judgeRecorded('kubeadm-42-002/kubeconfig');
+		assert.match(text, /kubelet on cp-1 cannot reach the API server/);
+		assert.doesNotMatch(text, /is not running/);
+	});
+
 	it('a FlowSchema that rejects the controllers is named', () => {
 		const [{ because }] = judgeRecorded('servers/flow-schema-throttles').causes;
 		assert.equal(because, 'the FlowSchema jail rejects the requests of the controllers');
