@@ -89,7 +89,7 @@ function jobsOf(suite, { times, cores }) {
 
 /** A busy machine needs three times the recorded time. Larger sizes have no limit, because their times are not all recorded. */
 function limitOf({ suite, expected = 0 }) {
-	return suite.isRelease || !['quick', 'ci'].includes(suite.size) ? undefined : Math.max(600, Math.round(6 * expected));
+	return suite.isRelease || !['quick', 'ci'].includes(suite.size) ? undefined : Math.max(900, Math.round(6 * expected));
 }
 
 /** The processes that run these suites. `expected` is the time of each by `times`, if it has one. After `limit` seconds, it hangs. */

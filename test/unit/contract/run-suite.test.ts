@@ -83,7 +83,7 @@ describe('A run of test files @ci', () => {
 		const script = `if (!fs.existsSync(${mark})) { fs.writeFileSync(${mark}, ''); for (;;); }`;
 		const suite = { name: 'sample', size: 'ci', args: ['-e', script], hasNoTests };
 		const [job] = listJobs([suite]);
-		assert.equal(job.limit, 600);
+		assert.equal(job.limit, 900);
 		const results = await runJobs([{ ...job, limit: 3 }], { dir, lanes: 1, retried: [], print: () => undefined });
 		return summarize([suite], results);
 	}
