@@ -5,19 +5,12 @@ import { leaseHolders } from '../../host/analysis/runs.ts';
 import { findLeaseAge } from '../../kubernetes/analysis/leases.ts';
 import { findByName } from '../../kubernetes/analysis/lookup.ts';
 import { isReady } from '../../kubernetes/analysis/nodes.ts';
-import { componentOf, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { componentOf, hasOnlyApiServer, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import { staleLeaseMs } from '../../kubernetes/analysis/wanted-logs.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { HostReply } from '../../model/host.ts';
 import { etcdFlagsOf } from '../../model/rancher.ts';
-import {
-	readApiState,
-	readPageStates,
-	readPodStates,
-	readStatusStates,
-	type MemberState,
-	type PodState,
-} from './situation.ts';
+import { readApiState, readPageStates, readPodStates, readStatusStates, type MemberState } from './situation.ts';
 
 /** What can be seen of a host from outside: its Node, a pod of the control plane, its lease, or a server that responds to polls. */
 export interface HostPart {
@@ -53,7 +46,7 @@ export function readHostParts(host: HostReply, facts: Partial<Facts>, now: numbe
 	].flatMap(([program, lease]) => (lease ? [part('lease', program, lease === 'renewed')] : []));
 	// Behind a load balancer, the API server of another host can be the one that responds.
 	const isApiDown =
-		!hasOnlyApiServer(pods, facts) &&
+		!hasOnlyApiServer(names, facts.pods?.objects) &&
 		listed.some(({ program, works }) => !works && ['kubelet', 'kube-apiserver'].includes(program));
 	const api = runs('kube-apiserver') && isBroken(host, 'kube-apiserver') && readApiState(facts);
 	return [
@@ -64,13 +57,6 @@ export function readHostParts(host: HostReply, facts: Partial<Facts>, now: numbe
 			: []),
 		...(api ? [part('server', 'kube-apiserver', api === 'ready' && !isApiDown)] : []),
 	];
-}
-
-/** Whether the cluster lists an API server, and none besides the pods of one host. */
-function hasOnlyApiServer(own: readonly PodState[], facts: Partial<Facts>): boolean {
-	const count = (states: readonly PodState[]): number =>
-		states.filter(({ pod }) => componentOf(pod) === 'kube-apiserver').length;
-	return count(own) > 0 && count(own) === count(readPodStates(facts));
 }
 
 /** Without `program`: whether any did not work. K3s and RKE2 contain the others. */

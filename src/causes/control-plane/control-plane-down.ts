@@ -1,6 +1,6 @@
 import { isAuthorizationError } from '../../kubernetes/analysis/components/kubelet-errors.ts';
 import { aboutNode, nodeOfLog, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
-import { controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { hasOnlyApiServer } from '../../kubernetes/analysis/pods.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
 import { worksOnHost } from '../../host/analysis/node-condition.ts';
@@ -21,11 +21,9 @@ export default manualCause({
 		const refused = podLogs.filter(
 			each => each.lines.some(isAuthorizationError) && !worksOnHost(nodeOfLog(each, pods), facts),
 		);
-		const servers = controlPlanePods(pods?.objects ?? [], 'kube-apiserver').map(nodeNameOf);
 		for (const [node, logs] of Map.groupBy(refused, log => nodeOfLog(log, pods))) {
 			// If this node has the only API server, that is the one which has just responded.
-			const isServing =
-				facts.apiServerHealth?.readyz.ok === true && servers.length > 0 && servers.every(each => each === node);
+			const isServing = facts.apiServerHealth?.readyz.ok === true && hasOnlyApiServer([node], pods?.objects);
 			const hasEtcd = !isServing && logs.some(({ container }) => container === 'etcd');
 			yield {
 				because: hasEtcd

@@ -15,6 +15,12 @@ export function controlPlanePods(pods: readonly KubeObject[], component?: string
 	);
 }
 
+/** Whether the cluster lists an API server, and none on another node than the one with these names. */
+export function hasOnlyApiServer(names: readonly string[], pods: readonly KubeObject[] = []): boolean {
+	const servers = controlPlanePods(pods, 'kube-apiserver');
+	return servers.length > 0 && servers.every(pod => names.some(name => name === nodeNameOf(pod)));
+}
+
 /** Cached: checks and views look for a dozen pods among tens of thousands, and do so at each poll. */
 const findStaticPods = memoize((pods: readonly KubeObject[]) =>
 	pods.filter(
