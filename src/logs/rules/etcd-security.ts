@@ -75,7 +75,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					target: 'etcd-peer',
 					because: 'a peer connects from {1}, which is not in its peer certificate',
 					remedy: composed(
-						'The certificate is that of the peer at {1}. If its host got this address by mistake, give it the former one. Otherwise, go on there.',
+						'The certificate is that of the peer at {1}. If its host got this address by mistake, give it the former one. Otherwise, do the following on that host.',
 						remedies.certificateNames,
 					),
 					variants: [

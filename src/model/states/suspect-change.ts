@@ -13,7 +13,7 @@ export interface PutBack {
 /** A change of the report, with what the report does not store. */
 export interface SuspectChange {
 	readonly item: LeadItem;
-	/** The same without its time, and with an ID. */
+	/** The same with the ID that links use, and with a text that omits the time. */
 	readonly entry: ChangeEntry;
 	/** The timeline has one entry for each host on which the change differs. */
 	readonly inTimeline: readonly ChangeEntry[];
