@@ -126,6 +126,8 @@ export const planShape = v.object({
 	createdAt: moment,
 	/** Shown before approval: benefits, effect on the quorum, consequences. */
 	notes: texts,
+	/** What gets less safe. Shown first. An approval in advance does not cover a plan of changes that has one. */
+	warnings: v.exactOptional(texts),
 	diffs: v.exactOptional(v.array(fileDiff)),
 	/** Only in a plan of changes, and in its undo. */
 	diagnosis: v.exactOptional(planDiagnosisShape),

@@ -92,6 +92,7 @@ export function planOfTrials(
 ): Plan {
 	const hosts = new Map(prepared.flatMap(each => each.hosts).map(host => [host.name, host]));
 	const diffs = prepared.flatMap(each => each.diffs);
+	const warnings = [...new Set(prepared.flatMap(each => each.warnings ?? []))];
 	return {
 		id: planId,
 		title,
@@ -99,13 +100,14 @@ export function planOfTrials(
 		...(hosts.size > 0 && { hosts: [...hosts.values()] }),
 		createdAt,
 		notes: [...new Set([...reasons, ...prepared.flatMap(each => each.notes)])],
+		...(warnings.length > 0 && { warnings }),
 		...(diffs.length > 0 && { diffs }),
 		diagnosis: { route: routeOf(target), baseline: readBaseline(run), ...(fault && { fault }) },
 		steps: stepsOfTrials(
 			prepared.flatMap(each => each.trials),
 			fault !== undefined,
 		),
-		losses: [],
+		losses: [...new Set(prepared.flatMap(each => each.losses ?? []))],
 	};
 }
 

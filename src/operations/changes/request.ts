@@ -62,4 +62,8 @@ export interface PreparedChanges {
 	readonly diffs: readonly FileDiff[];
 	/** What is interrupted, and where the old state is kept. */
 	readonly notes: readonly string[];
+	/** What gets less safe. An approval in advance does not cover a plan with one. */
+	readonly warnings?: readonly string[];
+	/** Keys, history or pods that can go for good. */
+	readonly losses?: readonly string[];
 }
