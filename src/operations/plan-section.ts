@@ -47,6 +47,7 @@ const style = `
 .plan .outcome { margin-inline-start: 6px; color: var(--dim); } .plan .done > .outcome, .plan .was-done > .outcome { color: var(--fg); } .plan .done > .outcome::before, .plan .was-done > .outcome::before { content: '✓ '; color: var(--good); }
 .plan .failed > .outcome::before { content: '✕ '; color: var(--error); } .plan li.running > span, .plan li.failed > span, .plan li.cancelled > span { color: var(--fg); font-weight: 600; }
 .plan .diff span { display: block; min-height: 1lh; white-space: pre-wrap; padding-inline-start: 2ch; color: var(--dim); }
+.plan .warnings { border-inline-start: 3px solid var(--warning); padding-inline-start: 24px; }
 .plan .losses { border-inline-start: 3px solid var(--error); padding-inline-start: 24px; } .plan .prompt { outline: none; margin: 4px 0 6px; } .plan.review .prompt { border-top: 1px solid var(--line); margin-top: 10px; padding-top: 6px; } .plan a:not([href]) { opacity: .5; }
 `;
 
@@ -64,9 +65,17 @@ export function planSection(view: PlanView): Html {
 }
 
 function review(plan: Plan, view: PlanView): Html {
-	const { notes, losses } = plan;
+	const { warnings = [], notes, losses } = plan;
 	const items = (sentences: readonly string[]) => sentences.map(sentence => html`<li>${prose(sentence)}</li>`);
 	return html`${
+			warnings.length === 0
+				? undefined
+				: html`<h3>${t('Warnings')}</h3>
+						<ul class="warnings">
+							${items(warnings)}
+						</ul>`
+		}
+		${
 			notes.length === 0
 				? undefined
 				: html`<ul>

@@ -6,14 +6,16 @@ import { clusterLabel, type Plan } from './plan.ts';
 const maxNotes = 9;
 const maxLosses = 9;
 
-/** The plan for approval, on one screen. Possible losses are last, directly above the question. */
-export function planSummary({ title, cluster, notes, diffs = [], steps, losses }: Plan, runbookFile?: string): string {
+/** The plan for approval, on one screen. Warnings are first. Possible losses are last, directly above the question. */
+export function planSummary(plan: Plan, runbookFile?: string): string {
+	const { title, cluster, warnings = [], notes, diffs = [], steps, losses } = plan;
 	const parts = steps.map(({ part, title: own }) => part ?? own);
 	return [
 		title,
 		t('Cluster: {0}', clusterLabel(cluster)),
 		'',
-		// Diffs need more than one screen anyway, and a warning about them must not be cut off.
+		...(warnings.length > 0 ? [t('Warnings'), ...warnings.map(warning => `! ${warning}`), ''] : []),
+		// Diffs need more than one screen anyway, and a note about them must not be cut off.
 		...clipped(notes, diffs.length > 0 ? Infinity : maxNotes),
 		...diffs.flatMap(diff => ['', diff.name, ...diffLines(diff).map(({ mark, text }) => `${mark} ${text}`)]),
 		'',
@@ -22,7 +24,7 @@ export function planSummary({ title, cluster, notes, diffs = [], steps, losses }
 		...(runbookFile === undefined ? [] : ['', t('All steps, commands and details: {0}', runbookFile)]),
 		'',
 		t('Possible data loss'),
-		...(losses.length === 0 ? [`- ${t('None.')}`] : clipped(losses, maxLosses)),
+		...(losses.length === 0 ? [`- ${t('None.')}`] : clipped(losses, diffs.length > 0 ? Infinity : maxLosses)),
 	].join('\n');
 }
 

@@ -21,6 +21,7 @@ export function runbook(plan: Plan, journal?: Journal): string {
 			...(cluster.isProduction ? [`- ${t('Production cluster.')}`] : []),
 			`- ${t('Plan: {0}, created {1}', code(plan.id), new Date(plan.createdAt).toISOString())}`,
 		],
+		...(plan.warnings?.length ? [[`## ${t('Warnings')}`], plan.warnings.map(bullet)] : []),
 		...(plan.notes.length > 0 ? [[`## ${t('Before you start')}`], plan.notes.map(bullet)] : []),
 		...(plan.diffs?.length ? [[`## ${t('Changes')}`], ...plan.diffs.flatMap(diffBlocks)] : []),
 		[`## ${t('Possible data loss')}`],

@@ -11,7 +11,7 @@ import type { Button } from './plan-buttons.ts';
 import type { PlanPart } from './plan-part.ts';
 
 export interface Confirmation {
-	/** Whether Enter may confirm a plan that loses no data. Not after another question: the key can still be down. */
+	/** Whether Enter may confirm a plan without warnings and losses. Not after another question: the key can still be down. */
 	readonly isFirstQuestion: boolean;
 	/** Called after the user has confirmed. Throws if the plan must not run any more. */
 	demandCurrent(): Promise<void>;
@@ -90,7 +90,8 @@ async function approve(
 	{ isFirstQuestion }: Confirmation,
 	others: readonly Button[],
 ): Promise<Approval> {
-	for (let isDefault = isFirstQuestion && plan.losses.length === 0; ; isDefault = false) {
+	const isHarmless = plan.losses.length === 0 && !plan.warnings?.length;
+	for (let isDefault = isFirstQuestion && isHarmless; ; isDefault = false) {
 		const choices = [
 			{ label: wanted === undefined ? t('Run Plan') : t('Run Plan…'), value: true, isMain: true, isDefault },
 			{ label: t('Cancel'), value: false },

@@ -15,6 +15,11 @@ describe('The section of a plan', () => {
 		assert.match(markupOf({}), /A note.*etcdctl compact 1.*etcdctl compact 3.*A loss.*Run it\?.*command:run/s);
 	});
 
+	it('has the warnings first', () => {
+		assert.match(markupOf({ plan: { ...plan, warnings: ['A warning.'] } }), /class="warnings".*A warning.*A note/s);
+		assert.doesNotMatch(markupOf({}), /class="warnings"/);
+	});
+
 	it('names each part once, above its steps', () => {
 		const steps = [stepOf(1, { part: 'Stop' }), stepOf(2, { part: 'Stop' }), stepOf(3, { part: 'Start' })];
 		const names = markupOf({ plan: planOf(steps) }).match(/Stop|Start|Step \d|start="\d"/g);

@@ -42,6 +42,14 @@ describe('The runbook', () => {
 		assert.match(runbook(planOf([], { cluster: { name: 'a', id: 'b', isProduction: true } })), /Production/);
 	});
 
+	it('has all warnings before the notes, as its summary does', () => {
+		const warnings = Array.from({ length: 20 }, (_, index) => `Unsafe ${index}`);
+		const plan = planOf([stepOf(1)], { notes: ['A note'], warnings });
+		for (const text of [runbook(plan), planSummary(plan)]) {
+			assert.deepEqual(text.match(/Unsafe \d+|A note/g), [...warnings, 'A note']);
+		}
+	});
+
 	it('has a summary on one screen that ends with possible losses', () => {
 		const many = (what: string) => Array.from({ length: 500 }, (_, index) => `${what} ${index}`);
 		const steps = Array.from({ length: 30 }, (_, index) => stepOf(index, { part: `Part ${Math.floor(index / 10)}` }));
