@@ -116,7 +116,8 @@ async function storeKubernetes(): Promise<void> {
 function pack(cluster: Cluster): void {
 	for (const file of filesBelow(home).filter(each => !each.endsWith('.md'))) {
 		const bytes = readFileSync(join(home, file));
-		if (/^recording|^etcd-diagnosis|\.db$/.test(file)) {
+		// `unpack` removes one layer, so a kept state, which is compressed itself, gets a second one.
+		if (/^recording|^etcd-diagnosis|\.db$|\.gz$/.test(file)) {
 			writeBelow(draft, `${file}.gz`, gzipSync(bytes));
 		} else {
 			writeBelow(
