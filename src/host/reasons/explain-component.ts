@@ -20,6 +20,7 @@ import { explainEmptyServer } from './explain-empty-server.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
 import { explainLaunch, explainMissingSettings, explainRefusedUnit } from './explain-launch.ts';
 import { fromLog, quoteError } from './explain-log.ts';
+import { explainMissingCertificate } from './explain-missing-certificate.ts';
 import { reasonOfKubelet } from './explain-pod-start.ts';
 import { explainByWarning, explainProbe } from './explain-probe.ts';
 import { listensElsewhere, notRestarted, suspended } from './explain-process.ts';
@@ -41,6 +42,7 @@ export function explainComponent(
 		suspended(one, machine) ??
 		explainRefusedUnit(one, machine) ??
 		explainMissingSettings(one, machine) ??
+		explainMissingCertificate(one, machine) ??
 		explainDenied(one, machine, log) ??
 		explainProbe(one, machine, isStarting) ??
 		(isPassing ? undefined : notRestarted(one, machine, lint, log.reasons[0])) ??

@@ -3,6 +3,7 @@ import { t } from '../../../base/localize.ts';
 import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { omitLostToken } from '../../../host/changes/cluster-token.ts';
 import { proposeOldLines } from '../../../host/changes/old-lines.ts';
+import { losesProtection } from '../../../host/changes/propose/protections.ts';
 import type { Change } from '../../../model/changes/change.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { fieldOf, textOf } from '../../../model/kubernetes.ts';
@@ -99,9 +100,12 @@ function changesProtection(before: StateItem, after: StateItem): boolean {
 function proposeOldText(
 	before: StateItem,
 	after: StateItem,
-	{ name: host }: Machine,
+	{ name: host, state }: Machine,
 	isGuarding: boolean,
 ): PutBack | undefined {
+	if (state.components.some(one => losesProtection(one, state, after.name, before.text ?? ''))) {
+		return undefined;
+	}
 	const [component] = after.components ?? [];
 	const edits = proposeOldLines(before.text ?? '', after.text ?? '');
 	return component === undefined || edits.length === 0

@@ -99,7 +99,8 @@ function repair(peer: Peer, facts: PeerFacts): Step[] {
 	const own = facts.manifests?.find(({ memberName }) => memberName !== undefined && memberName === peer.memberName);
 	const url = own?.flags['initial-advertise-peer-urls'];
 	const isSilent = !isAnswered(peer) && !hasOtherScheme(peer);
-	return updateUrl(member, url === peer.endpoint ? undefined : url, isSilent, facts);
+	const endsTls = url !== undefined && isPlain(url) && !isPlain(peer.endpoint);
+	return updateUrl(member, url === peer.endpoint || endsTls ? undefined : url, isSilent, facts);
 }
 
 /** etcd listens only on addresses, not on host names. */

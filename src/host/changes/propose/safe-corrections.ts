@@ -4,6 +4,7 @@ import { isUnspecified } from '../../../base/hosts.ts';
 import { isMasked } from '../../../base/masks.ts';
 import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 import type { Correction } from './correction.ts';
+import { turnsProtectionOff } from './protections.ts';
 import { exits, findMisspelled, type Subject } from './subject.ts';
 
 /** Their defaults are no substitute: the component would be another one, or serve nobody. */
@@ -42,16 +43,8 @@ export function isSafe(correction: Correction, subject: Subject): boolean {
 	}
 	// A misspelled name has kept its value from taking effect.
 	const before = edit.kind === 'rename' ? undefined : own?.value;
-	const compared = hasNoCertificate(key, subject) ? before?.replaceAll('https:', 'http:') : before;
-	return (correction.isUsual === true || !lowersSafety(key, compared, value)) && canUndo(correction, subject);
-}
-
-/** Such an etcd has never served these URLs with TLS. */
-function hasNoCertificate(key: string, { one, settings }: Subject): boolean {
-	const isOfPeers = /-peer-urls$|^--initial-cluster$/.test(key);
-	const isOfUrls = one.component === 'etcd' && (isOfPeers || key.endsWith('-client-urls'));
-	const isOfTls = (name: string): boolean => /cert|key|ca-|tls/.test(name) && name.startsWith('--peer-') === isOfPeers;
-	return isOfUrls && !settings.some(each => each.key.startsWith('--') && isOfTls(each.key));
+	const isHarmless = correction.isUsual ? !turnsProtectionOff(key, before, value) : !lowersSafety(key, before, value);
+	return isHarmless && canUndo(correction, subject);
 }
 
 function canRemove({ key, own }: Correction, subject: Subject): boolean {
@@ -62,15 +55,14 @@ function canRemove({ key, own }: Correction, subject: Subject): boolean {
 	// The other items of a list would be lost.
 	const isList = own?.value.includes(',') === true || key.endsWith(']');
 	const isNeeded = essential.test(key) || isOfData(key) || key.includes('service-cluster-ip-range');
-	const protects = isSecuritySetting(key) && !tuning.test(key);
+	const protects = (isSecuritySetting(key) && !tuning.test(key)) || turnsProtectionOff(key, own?.value, undefined);
 	return !isOfPod && !isList && !isNeeded && !protects && keepsQuota(key, undefined, subject);
 }
 
 export function lowersSafety(key: string, before: string | undefined, after: string): boolean {
-	const count = (text: string | undefined, pattern: RegExp): number => text?.match(pattern)?.length ?? 0;
 	const listensOnAll = (text = ''): boolean =>
 		text.split(',').some(item => item === '0.0.0.0' || item === '::' || isUnspecified(item));
-	if (count(before, /https:/g) > 0 && count(after, /http:/g) > count(before, /http:/g)) {
+	if (turnsProtectionOff(key, before, after)) {
 		return true;
 	}
 	if (/AlwaysAllow|AlwaysAdmit/.test(after) || (listensOnAll(after) && !before?.includes('0.0.0.0'))) {

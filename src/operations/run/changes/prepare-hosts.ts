@@ -63,16 +63,16 @@ export async function prepareStages(staged: readonly StagedHost[], context: Chan
 function describePlanned(
 	planned: readonly PlannedHost[],
 	{ planId }: Pick<ChangeContext, 'planId'>,
-): Pick<PreparedChanges, 'diffs' | 'notes'> {
+): Pick<PreparedChanges, 'diffs' | 'notes' | 'warnings'> {
 	// The summary of a plan shows only its first notes.
 	const notes = [
-		...planned.flatMap(({ warnings }) => warnings),
 		...planned.flatMap(({ interruptions }) => interruptions),
 		...planned.flatMap(({ work }) => listWaysBack({ ...work, planId })),
 	];
 	return {
 		diffs: planned.flatMap(({ diffs }) => diffs),
 		notes: [...new Set(notes)],
+		warnings: planned.flatMap(({ warnings }) => warnings),
 	};
 }
 

@@ -1,6 +1,7 @@
 import type { Run } from '../../../app/diagnosis.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
+import { warnOfWiderListeners } from '../../../host/changes/propose/wider-listeners.ts';
 import { askHost, forPlan } from '../../../host/node/ask-host.ts';
 import type { HostShell } from '../../../host/node/shell.ts';
 import { readNode, type NodeSetup } from '../../../host/state/node.ts';
@@ -43,7 +44,7 @@ export async function reviewEdits(
 	}
 	const formerQuotaBytes = findFormerQuota(edited);
 	return {
-		warnings: [...errors, ...listEditWarnings(edited)],
+		warnings: [...warnOfWiderListeners(edited), ...errors, ...listEditWarnings(edited)],
 		setup: after,
 		replacesPods: changesPodSettings(before, after),
 		...(formerQuotaBytes !== undefined && { formerQuotaBytes }),

@@ -16,6 +16,7 @@ import { readRecording } from '../../../support/recordings.ts';
 
 const evidenceOf = (drill: string) => readDrill(keptFolder, drill).evidence['ssh'];
 const [etcdLab, kubeadmLab] = ['etcd-1-009', 'kubeadm-1-009'];
+const plainLab = 'etcd-1-007';
 
 interface Case {
 	readonly lab: string;
@@ -100,6 +101,13 @@ describe('The edit for a component that fails', function () {
 		);
 	});
 
+	it('never turns https into http, also if the member has no certificate and its peers use http', () => {
+		for (const flag of ['listen-client-urls', 'advertise-client-urls', 'listen-peer-urls']) {
+			const edit = (to: string) => etcd(`${flag}: http:`, `${flag}: ${to}:`, { lab: plainLab, error: `--${flag}` });
+			assert.deepEqual([edit('https'), edit('htps'), edit('htp')], ['none', 'none', 'restored'], flag);
+		}
+	});
+
 	it('writes no masked value of another node', () => {
 		const token = '  --initial-cluster-token=__removed__ \\\n';
 		assert.equal(etcd(token, '', { error: '--initial-cluster-token is missing' }), 'none');
@@ -136,7 +144,6 @@ describe('The steps of a recorded fault', function () {
 	const expected = {
 		'etcd-1-035': ['etcd-1 remove LimitAS', 'etcd-3 remove LimitAS'],
 		'etcd-1-057': ['etcd-1', 'etcd-2', 'etcd-3'].map(host => `${host} set --initial-cluster-state`),
-		'etcd-3-021': ['etcd-1 set listen-peer-urls'],
 		'kubeadm-1-003': ['cp-1 add --cert-file'],
 		'kubeadm-2-002': ['cp-1 remove --audit-log-batch-max-size'],
 		'kubeadm-2-017': ['cp-1 insert port'],
@@ -144,6 +151,8 @@ describe('The steps of a recorded fault', function () {
 		'etcd-1-020': [],
 		'etcd-1-037': [],
 		'kubeadm-8-002': [],
+		// An https URL without a certificate.
+		'etcd-3-021': [],
 	};
 	for (const [drill, edits] of Object.entries(expected)) {
 		it(`carry ${edits.join(', ') || 'no edit'} in ${drill}`, async () => assert.deepEqual(await editsOf(drill), edits));
@@ -185,6 +194,11 @@ describe('The steps of a recorded fault', function () {
 				[['add', value]],
 			);
 		}
+	});
+
+	it('name the flags that an https URL lacks', async () => {
+		const [first] = await stepsOf('etcd-3-021');
+		assert.deepEqual(first.text.match(/--[\w-]+/g), ['--listen-peer-urls', '--peer-cert-file', '--peer-key-file']);
 	});
 
 	it('have the words of their edit', async () => {
