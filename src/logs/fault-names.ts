@@ -416,6 +416,7 @@ const faults: readonly { readonly id: string; readonly title: string; readonly r
 			'unit-stopped',
 			'k3s-kubelet-exits',
 			'etcd-stopped-after-start',
+			'etcd-unit-stopped',
 			'runtime-sandbox-restarts',
 			'kubelet-etcd-restarts',
 			'kubelet-control-plane-restarts',

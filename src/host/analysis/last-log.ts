@@ -12,6 +12,9 @@ const roundingMs = 1000;
 /** A start that fails can leave only a few lines after those of a run that was stopped. */
 const linesAfterStop = 3;
 
+/** No kubelet stops a unit, and its state says more about a stop than its log. */
+const stopsOfEtcd: readonly string[] = ['etcd-stopped-after-start', 'etcd-unit-stopped'];
+
 /** No component of a node stops because a workload, a webhook, a client or the kubelet of another node fails. */
 function isVital({ layer, target, isOfClient }: LogReason): boolean {
 	return layer !== 'workloads' && target !== 'webhook' && target !== 'kubelet' && !isOfClient;
@@ -49,7 +52,9 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 	}
 	if (supervisor === 'service') {
 		const whole = explain(findFailedLaunch(component, state)?.lines ?? log.lines);
-		return whole.ending === 'signal' ? { ...explain(log.lines.slice(-linesAfterStop)), ending: 'signal' } : whole;
+		const last: LogExplanation =
+			whole.ending === 'signal' ? { ...explain(log.lines.slice(-linesAfterStop)), ending: 'signal' } : whole;
+		return { ...last, reasons: last.reasons.filter(({ id }) => !stopsOfEtcd.includes(id)) };
 	}
 	const changes = filesOf(component, state).map(({ modifiedAt }) => modifiedAt);
 	const since = Math.max(agentOf(state)?.process?.startedAt ?? 0, ...changes.filter(time => time <= state.now));

@@ -125,6 +125,16 @@ export const etcdStartRules: readonly LogRule[] = rulesOf(
 				'If this repeats in a static pod, the kubelet stops it: read the log of the kubelet. Usually, containerd and the kubelet use different cgroup drivers. Then set SystemdCgroup = true in /etc/containerd/config.toml, and restart containerd.',
 				composed('If this repeats, find out what stops it: a failed probe, or a changed pod.', howToRead('kubelet')),
 			),
+			variants: [
+				{
+					id: 'etcd-unit-stopped',
+					withLine: /^Stopp(?:ing|ed) \S*etcd/i,
+					counts: 'soon-after-start',
+					kind: 'vague',
+					because: 'the unit of {0} is stopped',
+					remedy: 'Unless it was stopped on purpose, start its unit.',
+				},
+			],
 		},
 		...about('flags-deprecated', [
 			{

@@ -73,10 +73,10 @@ describe('The rules for logs', () => {
 			const log = { ...digestLines(lines, `${program}.log`), program };
 			return reasonsOf(log)[0]?.reason.id !== id;
 		});
-		// It needs the time of the start.
+		// They need the time of the start.
 		assert.deepEqual(
 			missed.map(({ id }) => id),
-			['etcd-stopped-after-start'],
+			['etcd-stopped-after-start', 'etcd-unit-stopped'],
 		);
 	});
 
