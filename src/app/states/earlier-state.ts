@@ -7,7 +7,7 @@ import type { Run } from '../diagnosis.ts';
 import type { LeadSource } from '../leads/lead-source.ts';
 import { addingChanges, addingRevisions, type Comparison } from './add-changes.ts';
 import { compareGroups } from './compare-groups.ts';
-import { areOtherClusters, haveOtherApiService, sharePlace } from './identity.ts';
+import { areOtherClusters, haveOtherApiService, haveOtherEtcd, sharePlace } from './identity.ts';
 import { withNotes } from './keep-state.ts';
 import { describeFault } from './present-fault.ts';
 import type { Baseline, StateOptions, TakenState } from './state-options.ts';
@@ -69,7 +69,11 @@ function refuseBaseline({ path, summary, groups }: Baseline, present: TakenState
 	// A CA that was replaced on the same hosts is a change.
 	const hasUids = identity.uid !== undefined && summary.identity.uid !== undefined;
 	const isOther = areOtherClusters(identity, summary.identity) && (hasUids || !sharePlace(identity, summary.identity));
-	if (isOther || (!hasUids && haveOtherApiService(groups, present.groups))) {
+	if (
+		isOther ||
+		haveOtherEtcd(identity, summary.identity) ||
+		(!hasUids && haveOtherApiService(groups, present.groups))
+	) {
 		return t('{0} was not compared, because it is from another cluster.', path);
 	}
 	if (summary.takenAt > takenAt) {

@@ -26,7 +26,7 @@ import {
 	type StateIdentity,
 	type StateSummary,
 } from '../../model/states/kept-state.ts';
-import { areRelated, areSameCluster } from './identity.ts';
+import { areRelated, areSameCluster, haveOtherEtcd, shareId, sharePlace } from './identity.ts';
 import { chooseKeptStates, maxStateBytes } from './retention.ts';
 
 /** A state is two files: `NAME.json` has its summary, and each line of `NAME.jsonl.gz` has some items of a group. */
@@ -45,8 +45,22 @@ const maxUnpackedBytes = 400_000_000;
 /** Items without a summary are those of a process that was killed, if they are this old. */
 const abandonedMs = 3_600_000;
 
-/** The stored states of a cluster, newest first. Throws `ExpectedError` if the folder cannot be read. */
+/**
+ * The stored states of a cluster, newest first. If several clusters have had its names and addresses, only those that share an ID
+ * with it. Throws `ExpectedError` if the folder cannot be read.
+ */
 export async function listStates(identity: StateIdentity, onUnreadable: OnUnreadable): Promise<StoredState[]> {
+	const related = await listRelatedStates(identity, onUnreadable);
+	const here = [identity, ...related.map(({ summary }) => summary.identity).filter(each => sharePlace(each, identity))];
+	const isAmbiguous = here.some(a => here.some(b => haveOtherEtcd(a, b)));
+	return related.filter(
+		({ summary }) =>
+			areSameCluster(summary.identity, identity) && (!isAmbiguous || shareId(summary.identity, identity)),
+	);
+}
+
+/** Newest first. Some can be of other clusters. */
+async function listRelatedStates(identity: StateIdentity, onUnreadable: OnUnreadable): Promise<StoredState[]> {
 	const root = join(stateFolder(), 'states');
 	const own = join(root, nameFolder(identity));
 	// While the API server is down, its UID is not known.
@@ -56,10 +70,7 @@ export async function listStates(identity: StateIdentity, onUnreadable: OnUnread
 		const mayBeOwn = folder === own || (newest !== undefined && areRelated(newest.summary.identity, identity));
 		return mayBeOwn ? listStatesIn(folder, onUnreadable) : [];
 	});
-	return (await Promise.all(reads))
-		.flat()
-		.filter(({ summary }) => areSameCluster(summary.identity, identity))
-		.sort((a, b) => b.summary.takenAt - a.summary.takenAt);
+	return (await Promise.all(reads)).flat().sort((a, b) => b.summary.takenAt - a.summary.takenAt);
 }
 
 function nameFolder({ uid, authorities, places }: StateIdentity): string {
@@ -178,7 +189,8 @@ export async function keepState({ summary, groups }: ClusterSettings, signal: Ab
 
 /** Also deletes the states that are no longer needed. One that cannot be read stays. */
 async function writeState(summary: StateSummary, items: Buffer): Promise<void> {
-	const others = await listStates(summary.identity, () => undefined);
+	const related = await listRelatedStates(summary.identity, () => undefined);
+	const others = related.filter(each => areSameCluster(each.summary.identity, summary.identity));
 	const folder = others[0] ? join(others[0].path, '..') : join(stateFolder(), 'states', nameFolder(summary.identity));
 	const time = new Date(summary.takenAt).toISOString().replaceAll(':', '');
 	const path = join(folder, `${time}-${randomBytes(3).toString('hex')}`);

@@ -49,6 +49,8 @@ const identity = v.object({
 	authorities: texts,
 	/** Hosts, URLs of API servers, and endpoints together with the ID of their etcd. */
 	places: texts,
+	/** The members of its etcd, if they responded or their disks list them. Only a member that responds tells the cluster ID. */
+	etcd: v.exactOptional(v.object({ clusterId: v.exactOptional(text), memberIds: texts })),
 });
 
 /** The small part of a state, by which one is chosen without reading its items. */

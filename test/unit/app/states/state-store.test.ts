@@ -9,7 +9,7 @@ import { judgeHeld } from '../../../../src/app/live/judge-current.ts';
 import { objectStates } from '../../../../src/app/states/sources/objects.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { keepStateOf } from '../../../../src/app/states/keep-state.ts';
-import { areSameCluster } from '../../../../src/app/states/identity.ts';
+import { areSameCluster, identifyCluster } from '../../../../src/app/states/identity.ts';
 import { chooseKeptStates, maxStateBytes } from '../../../../src/app/states/retention.ts';
 import { listStates, readGroups } from '../../../../src/app/states/state-store.ts';
 import { compareWithKept, listChanges, objectIn, runOf } from '../../../support/compared-runs.ts';
@@ -42,6 +42,25 @@ describe('The kept states of a cluster', () => {
 			listFiles('*').map(file => statSync(file).mode & 0o77),
 			[0, 0],
 		);
+	});
+
+	it('are only those that share an ID, once two clusters have had the same hosts', async () => {
+		const ofEtcd = (...memberIds: string[]) => ({
+			authorities: [],
+			places: ['etcd-1 10.0.0.1'],
+			...(memberIds.length > 0 && { etcd: { memberIds } }),
+		});
+		const keep = (identity, ms: number) => {
+			const { state } = later(healthy, ms);
+			return keepStateOf({ ...healthy, state: { ...state, summary: { ...state.summary, identity } } }, signal);
+		};
+		const listMembers = async identity =>
+			(await listStates(identity, assert.fail)).map(({ summary }) => summary.identity.etcd?.memberIds);
+		await keep(ofEtcd('a'), 0);
+		assert.deepEqual(await listMembers(ofEtcd()), [['a']]);
+		await keep(ofEtcd('b'), minuteMs);
+		assert.deepEqual(await listMembers(ofEtcd('a')), [['a']]);
+		assert.deepEqual(await listMembers(ofEtcd()), []);
 	});
 
 	it('show the change, however often the broken cluster was diagnosed since', async () => {
@@ -214,5 +233,40 @@ describe('Two states are of the same cluster', () => {
 		assert.equal(areSameCluster(own, { ...own, uid: 'b' }), false);
 		assert.equal(areSameCluster(own, { authorities: ['CN=kubernetes 2'], places: own.places }), false);
 		assert.equal(areSameCluster(own, { authorities: own.authorities, places: ['cp-1 10.9.0.1'] }), false);
+	});
+
+	describe('of etcd on the same hosts', () => {
+		const place = { authorities: [], places: ['etcd-1 10.0.0.1'] };
+		const running = (clusterId: string, ...memberIds: string[]) => ({ ...place, etcd: { clusterId, memberIds } });
+		const first = running('c1', 'a', 'b', 'c');
+		/** No member responds. Each argument has the members on one disk. */
+		const down = (...disks: string[]) => {
+			const hosts = disks.map(ids => {
+				const etcdData = { members: [...ids].map(id => ({ id })) };
+				return { state: { hostname: 'etcd-1', addresses: ['10.0.0.1'], certificates: [], etcdData } };
+			});
+			return identifyCluster({ hosts } as never);
+		};
+
+		it('by the cluster ID or by a member', () => {
+			assert.equal(areSameCluster(first, running('c1', 'x')), true);
+			assert.equal(areSameCluster(first, running('c2', 'a')), true);
+			assert.equal(areSameCluster(first, running('c2', 'x')), false);
+		});
+
+		it('by what most disks say, while all members are down', () => {
+			assert.equal(areSameCluster(first, down('abc', 'abc', 'x')), true);
+			assert.equal(areSameCluster(first, down('xyz', 'xyz', 'abc')), false);
+		});
+
+		it('by the UID of Kubernetes, after a restore', () => {
+			assert.equal(areSameCluster({ ...first, uid: 'k' }, { ...running('c2', 'x'), uid: 'k' }), true);
+		});
+
+		it('by the endpoints of a state that has no members', () => {
+			const earlier = { ...place, places: [...place.places, 'c1 http://10.0.0.1:2379'] };
+			assert.equal(areSameCluster(earlier, first), true);
+			assert.equal(areSameCluster(earlier, running('c2', 'x')), false);
+		});
 	});
 });
