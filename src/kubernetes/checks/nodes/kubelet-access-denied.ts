@@ -1,12 +1,6 @@
 import { check } from '../../../engine/check.ts';
-import { itemsOf, type KubeObject, textOf } from '../../../model/kubernetes.ts';
-import { parseVersion } from '../../../base/version.ts';
+import { grantsKubelets, kubeletBinding, needsKubeletBinding } from '../../analysis/roles/kubelet-binding.ts';
 import { t } from '../../../base/localize.ts';
-
-const wanted = 'kubeadm:apiserver-kubelet-client';
-
-/** First patch of each minor version in which the API server's certificate no longer has this permission by default. */
-const since: Readonly<Record<number, number>> = { 33: 12, 34: 8, 35: 5, 36: 1 };
 
 /** Logs, exec, and port-forward fail for all users, including connections to etcd through its pods. */
 export default check({
@@ -18,14 +12,7 @@ export default check({
 	needs: ['clusterRoleBindings', 'apiServerVersion', 'etcdAccess'],
 	// Source: Cluster API, troubleshooting; kubeadm of 1.33.12, 1.34.8, 1.35.5 and 1.36.1
 	*run({ clusterRoleBindings, apiServerVersion, etcdAccess }) {
-		const version = parseVersion(apiServerVersion.gitVersion);
-		const first = version && (version.minor > 36 ? 0 : since[version.minor]);
-		if (
-			etcdAccess.distribution !== 'kubeadm' ||
-			version === undefined ||
-			first === undefined ||
-			version.patch < first
-		) {
+		if (etcdAccess.distribution !== 'kubeadm' || !needsKubeletBinding(apiServerVersion.gitVersion)) {
 			yield { notApplicable: t('This Kubernetes version and distribution do not require the ClusterRoleBinding.') };
 			return;
 		}
@@ -33,18 +20,10 @@ export default check({
 			yield {
 				message: t(
 					'ClusterRoleBinding {0} is missing. Unless another binding grants the same, kubectl logs, exec and port-forward fail for all users.',
-					wanted,
+					kubeletBinding,
 				),
 				subject: { kind: 'cluster' },
 			};
 		}
 	},
 });
-
-function grantsKubelets(binding: KubeObject): boolean {
-	const role = textOf(binding, 'roleRef', 'name');
-	return (
-		(role === 'system:kubelet-api-admin' || role === 'cluster-admin') &&
-		itemsOf(binding, 'subjects').some(subject => textOf(subject, 'name') === 'kube-apiserver-kubelet-client')
-	);
-}
