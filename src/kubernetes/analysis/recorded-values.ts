@@ -27,7 +27,7 @@ const recordedEndings = /[a-z](?:Names?|Namespace|Time|Timestamp|Version|Policy|
 
 /** Maps of labels and quantities. */
 const recordedMaps = namesIn(
-	'labels matchLabels selector nodeSelector limits requests capacity allocatable usage hard used',
+	'labels matchLabels selector nodeSelector limits requests overhead capacity allocatable usage hard used',
 );
 /** Users choose the keys in these, so a key such as `name` proves nothing. */
 const freeMaps = namesIn('annotations data binaryData parameters volumeAttributes options variables value');

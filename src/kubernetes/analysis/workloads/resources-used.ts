@@ -1,6 +1,6 @@
 import { containersOf } from '../pods.ts';
 import { parseQuantity } from '../../../base/formats/kubernetes-quantity.ts';
-import { jsonEntriesOf, itemsOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+import { jsonEntriesOf, itemsOf, textOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
 import { memoize } from '../../../base/memoize.ts';
 
 /** `requestsOf` and `devicesOf`, cached: a watched pod stays the same object until it changes. */
@@ -9,19 +9,25 @@ export const readResources = memoize((pod: KubeObject) => ({
 	devices: devicesOf(pod['spec']),
 }));
 
-/** Effective requests of a pod: the sum of its containers, or the largest init container. */
+/** Effective requests of a pod: its containers and sidecars, or the largest init container if that needs more, and its overhead. */
 function requestsOf(spec: Json | undefined): ReadonlyMap<string, number> {
 	const total = new Map<string, number>();
-	for (const container of itemsOf(spec, 'containers')) {
-		for (const [name, amount] of amountsOf(container)) {
-			total.set(name, (total.get(name) ?? 0) + amount);
-		}
-	}
+	const add = (amounts: readonly (readonly [string, number])[]): void =>
+		amounts.forEach(([name, amount]) => total.set(name, (total.get(name) ?? 0) + amount));
+	const peaks: (readonly [string, number])[] = [];
 	for (const container of itemsOf(spec, 'initContainers')) {
-		for (const [name, amount] of amountsOf(container)) {
-			total.set(name, Math.max(total.get(name) ?? 0, amount));
+		if (textOf(container, 'restartPolicy') === 'Always') {
+			add(amountsOf(container));
+		} else {
+			// It runs beside the sidecars that have started before it.
+			peaks.push(...amountsOf(container).map(([name, amount]) => [name, amount + (total.get(name) ?? 0)] as const));
 		}
 	}
+	add(itemsOf(spec, 'containers').flatMap(amountsOf));
+	for (const [name, amount] of [...peaks, ...quantitiesAt(spec, 'resources', 'requests')]) {
+		total.set(name, Math.max(total.get(name) ?? 0, amount));
+	}
+	add(quantitiesAt(spec, 'overhead'));
 	return total;
 }
 
