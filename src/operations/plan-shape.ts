@@ -133,6 +133,8 @@ export const planShape = v.object({
 	diagnosis: v.exactOptional(planDiagnosisShape),
 	/** Only in a rollout: the names of the files beside its kubeadm file, and the hash of them all, salted with the ID. */
 	rollout: v.exactOptional(v.object({ beside: v.array(text), digest: text })),
+	/** What the undo of this plan has to show. */
+	ofUndo: v.exactOptional(v.object({ warnings: texts, losses: texts })),
 	/** The ID of the plan whose changes this one takes back. */
 	undoes: v.exactOptional(text),
 	steps: v.array(step),

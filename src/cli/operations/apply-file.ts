@@ -3,6 +3,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readText, readTextIfExists } from '../../base/node/read-file.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
+import { localCommand } from '../../base/shell/local-command.ts';
 import { isNodeHere } from '../../host/node/read-state.ts';
 import type { ChangeTarget } from '../../operations/changes/request.ts';
 import { hostSecretsOf } from '../../operations/changes/route.ts';
@@ -39,6 +40,9 @@ export async function applyFile(path: string, flags: ApplyFlags): Promise<number
 		await printLines(describeNoChange(rollout));
 		return rollout.isIncomplete ? 1 : 0;
 	}
+	if (rollout.lowersSecurity && flags.yes && !flags.dryRun) {
+		throw refuseUnattended(path, plan, flags);
+	}
 	if (isResumed) {
 		notify(t('Plan {0} was interrupted while it rolled out this file. Resuming it.', plan.id));
 	}
@@ -51,6 +55,25 @@ export async function applyFile(path: string, flags: ApplyFlags): Promise<number
 		await offerWayBack(plan, flags);
 	}
 	return code;
+}
+
+function refuseUnattended(
+	path: string,
+	{ warnings = [] }: Plan,
+	{ ssh, hosts, sshConfig, timeout }: ApplyFlags,
+): ExpectedError {
+	const command = localCommand([
+		...['quorum', 'apply', path, '--unlock', '--timeout', `${timeout}ms`],
+		...(sshConfig === undefined ? [] : ['--ssh-config', sshConfig]),
+		...(hosts === undefined ? [] : ['--hosts', hosts]),
+		...(ssh === undefined ? [] : ['--ssh', ...ssh]),
+	]);
+	const lines = [
+		t('--yes does not approve a rollout with a new security warning. No changes were made.'),
+		...warnings.map(warning => `! ${warning}`),
+		t('To review and approve it, run this in a terminal: {0}', command),
+	];
+	return new ExpectedError(lines.join('\n'));
 }
 
 async function chooseTarget(flags: ApplyFlags): Promise<ChangeTarget> {

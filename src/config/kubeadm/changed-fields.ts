@@ -7,8 +7,9 @@ import { sections } from './static-pods.ts';
 /** The values of a ClusterConfiguration by their paths, such as `apiServer.extraArgs.event-ttl`. */
 type Fields = Readonly<Record<string, string>>;
 
-/** Why a setting is fixed. `lasting`: it leaves data that the old value cannot read. */
-export type FixedTopic = 'identity' | 'data' | 'endpoint' | 'etcd' | 'subnets' | 'certificates' | 'drain' | 'lasting';
+/** Why a setting is fixed. `lasting`: it leaves data that the old value cannot read. `tokens`: it can only get further values. */
+export type FixedTopic =
+	'identity' | 'data' | 'endpoint' | 'etcd' | 'subnets' | 'certificates' | 'drain' | 'lasting' | 'tokens';
 
 /** Flags, and fields of the kubelet. */
 const fixedSettings: Readonly<Record<string, readonly (readonly [RegExp, FixedTopic])[]>> = {
@@ -22,7 +23,8 @@ const fixedSettings: Readonly<Record<string, readonly (readonly [RegExp, FixedTo
 		[/^secure-port$/, 'endpoint'],
 		[/^etcd-servers(?:-overrides)?$/, 'etcd'],
 		[/^service-cluster-ip-range$/, 'subnets'],
-		[/^(?:etcd-prefix|encryption-provider-config|service-account-(?:signing-)?key-file|client-ca-file)$/, 'lasting'],
+		[/^(?:etcd-prefix|encryption-provider-config|service-account-signing-key-file|client-ca-file)$/, 'lasting'],
+		[/^(?:service-account-(?:issuer|key-file)|api-audiences)$/, 'tokens'],
 	],
 	'kube-controller-manager': [
 		[/^(?:cluster-cidr|service-cluster-ip-range|node-cidr-mask-size.*)$/, 'subnets'],
@@ -48,7 +50,11 @@ export function isFixedSetting(component: string, name: string): boolean {
 /** Whether a rollout refuses to change a field of a ClusterConfiguration. */
 export function isFixedField(path: string): boolean {
 	const extra = parseExtraPath(path);
-	return extra ? extra.list === 'Args' && isFixedSetting(extra.component, extra.rest) : path !== 'apiServer.certSANs';
+	if (!extra) {
+		return path !== 'apiServer.certSANs';
+	}
+	const topic = findFixedTopic(extra.component, extra.rest);
+	return extra.list === 'Args' && topic !== undefined && topic !== 'tokens';
 }
 
 interface ExtraPath {

@@ -1,6 +1,15 @@
 import { goDuration } from '../../base/formats/go-duration.ts';
 import { flagFieldsOf, kubernetesFlag } from '../schema/flags/kubernetes-flags.ts';
 
+/** Source: `DefaultEvictionHard` of the kubelet. */
+export const defaultEvictionHard = {
+	'memory.available': '100Mi',
+	'nodefs.available': '10%',
+	'nodefs.inodesFree': '5%',
+	'imagefs.available': '15%',
+	'imagefs.inodesFree': '5%',
+};
+
 /** Defaults of fields that have no flag, or a flag with another default. Source: the reference of KubeletConfiguration. */
 const ownDefaults: ReadonlyMap<string, string> = new Map([
 	['authentication.anonymous.enabled', 'false'],
@@ -9,11 +18,7 @@ const ownDefaults: ReadonlyMap<string, string> = new Map([
 	['enableDebugFlagsHandler', 'true'],
 	['enableProfilingHandler', 'true'],
 	['enableSystemLogHandler', 'true'],
-	['evictionHard.imagefs.available', '15%'],
-	['evictionHard.imagefs.inodesFree', '5%'],
-	['evictionHard.memory.available', '100Mi'],
-	['evictionHard.nodefs.available', '10%'],
-	['evictionHard.nodefs.inodesFree', '5%'],
+	...Object.entries(defaultEvictionHard).map(([signal, value]) => [`evictionHard.${signal}`, value] as const),
 	['readOnlyPort', '0'],
 ]);
 

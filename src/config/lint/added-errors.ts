@@ -122,7 +122,11 @@ function errorsIn(files: readonly ParsedFile[], { settings, targets, others = []
 }
 
 /** Each of `others` cancels one error with its key. */
-function unmatched(errors: readonly Finding[], others: readonly Finding[], keyOf: (of: Finding) => string): Finding[] {
+export function unmatched(
+	errors: readonly Finding[],
+	others: readonly Finding[],
+	keyOf: (of: Finding) => string,
+): Finding[] {
 	const left = Map.groupBy(others, keyOf);
 	return errors.filter(error => left.get(keyOf(error))?.pop() === undefined);
 }

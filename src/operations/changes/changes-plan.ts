@@ -12,6 +12,7 @@ import type { Plan } from '../plan.ts';
 import { clusterOfRun } from './cluster-of-run.ts';
 import { changeKey, faultOf, readBaseline } from './compare-runs.ts';
 import type { Fault } from './diagnosis-shape.ts';
+import { joinRisks } from './effects/edit-effects.ts';
 import { nameCause } from './judge-trial.ts';
 import type { ChangeContext, ChangeRequest, PreparedChanges } from './request.ts';
 import { routeOf } from './route.ts';
@@ -101,7 +102,7 @@ export function planOfTrials(
 		createdAt,
 		notes: [...new Set([...reasons, ...prepared.flatMap(each => each.notes)])],
 		...(warnings.length > 0 && { warnings }),
-		...(diffs.length > 0 && { diffs }),
+		...(diffs.length > 0 && { diffs, ofUndo: joinRisks(prepared.flatMap(each => each.ofUndo ?? [])) }),
 		diagnosis: { route: routeOf(target), baseline: readBaseline(run), ...(fault && { fault }) },
 		steps: stepsOfTrials(
 			prepared.flatMap(each => each.trials),

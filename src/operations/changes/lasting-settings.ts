@@ -7,6 +7,8 @@ import { componentIn, type Machine } from '../../host/analysis/machine.ts';
 import { imageVersionOf } from '../../kubernetes/analysis/pods.ts';
 import type { HostComponent, HostProcess, RancherState } from '../../model/host.ts';
 import { findComponent, isWorking, listOtherMachines, type EditedHost } from './edited-host.ts';
+import { listEditedSettings } from './effects/edited-settings.ts';
+import { keepsAllKeys } from './effects/token-settings.ts';
 import { findLastingOfEtcd, hasValue } from './lasting-etcd.ts';
 
 type Topic = 'prefix' | 'encryption' | 'tokens' | 'ca' | 'services';
@@ -69,7 +71,11 @@ function valueOf({ flag, topic }: Lasting, component: HostComponent | undefined)
 	return topic === 'prefix' ? value || '/registry' : value;
 }
 
-function isChanged(lasting: Lasting, { before, after }: EditedHost): boolean {
+function isChanged(lasting: Lasting, host: EditedHost): boolean {
+	const { before, after } = host;
+	if (lasting.flag === 'service-account-key-file' && listEditedSettings(host).some(keepsAllKeys)) {
+		return false;
+	}
 	const old = findComponent(before, lasting.component);
 	return old !== undefined && valueOf(lasting, old) !== valueOf(lasting, findComponent(after, lasting.component));
 }

@@ -4,7 +4,7 @@ import type { Change } from '../../model/changes/change.ts';
 import type { FoundCause } from '../../model/cause.ts';
 import type { Guess } from '../../model/states/suspect-change.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
-import type { FileDiff, Step } from '../plan.ts';
+import type { FileDiff, Plan, Step } from '../plan.ts';
 
 /** The text that a user has saved for a file of a host. */
 export interface TextChange {
@@ -66,4 +66,7 @@ export interface PreparedChanges {
 	readonly warnings?: readonly string[];
 	/** Keys, history or pods that can go for good. */
 	readonly losses?: readonly string[];
+	/** One of the warnings is about security. */
+	readonly lowersSecurity?: boolean;
+	readonly ofUndo?: Plan['ofUndo'];
 }

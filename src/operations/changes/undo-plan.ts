@@ -12,7 +12,7 @@ export function canUndo(journal: Journal): boolean {
 
 /** Takes back what a plan has changed. It does not compare diagnoses, because the old state had a fault. */
 export function planUndo(journal: Journal, now: number): Plan {
-	const { id, title, cluster, hosts, diagnosis, diffs } = journal.plan;
+	const { id, title, cluster, hosts, diagnosis, diffs, ofUndo } = journal.plan;
 	if (!canUndo(journal)) {
 		throw new ExpectedError(t('Plan {0} has no changes that can be undone.', id));
 	}
@@ -31,6 +31,7 @@ export function planUndo(journal: Journal, now: number): Plan {
 		],
 		...(diffs && { diffs: diffs.map(({ name, before, after }) => ({ name, before: after, after: before })) }),
 		steps: findStandingChanges(journal).map(stepOfPutBack),
-		losses: [],
+		...(ofUndo && ofUndo.warnings.length > 0 && { warnings: ofUndo.warnings }),
+		losses: ofUndo?.losses ?? [],
 	};
 }

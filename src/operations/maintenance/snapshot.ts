@@ -49,7 +49,16 @@ export function snapshotPlan(given: ClusterState, options: SnapshotOptions): Pla
 			...snapshotSteps(state, member, options.path),
 			...(retention && mayPrune ? [pruneStep(state, retention.folder, retention.keep)] : []),
 		],
-		losses: [],
+		losses:
+			retention && mayPrune
+				? [
+						t(
+							'Of the snapshots of this cluster in {0}, all but the latest {1} are deleted.',
+							retention.folder,
+							retention.keep,
+						),
+					]
+				: [],
 	});
 }
 

@@ -5,7 +5,8 @@ import { isObject } from '../../base/shapes.ts';
 import { parseFile, type SourceFile } from '../../config/parse/index.ts';
 import { readPlainYaml } from '../../config/parse/yaml/plain-yaml.ts';
 import type { Targets } from '../../model/facts.ts';
-import { describeError, listNewErrors } from '../changes/lint-edit.ts';
+import type { Finding } from '../../model/finding.ts';
+import { breaksKubeadm, describeError, listNewErrors, listNewFindings, refuseFindings } from '../changes/lint-edit.ts';
 import type { RolloutRequest } from './request.ts';
 
 /** The texts of the two documents that a rollout is about. */
@@ -79,12 +80,13 @@ export function kindOf(document: string): string {
 	return isObject(value) && typeof value['kind'] === 'string' ? value['kind'] : '';
 }
 
-/** An error that the cluster already has must not block its other changes. */
-export function refuseNewErrors(present: Configuration, files: readonly SourceFile[], targets: Targets): void {
+/** Throws `ExpectedError` for new errors, and returns the new warnings. What the cluster already has must not block its other changes. */
+export function lintRollout(present: Configuration, files: readonly SourceFile[], targets: Targets): Finding[] {
 	const old = { path: 'kubeadm.yaml', text: `${present.cluster}\n---\n${present.kubelet}` };
-	const errors = listNewErrors([old], files, targets);
-	if (errors.length > 0) {
-		const lead = t('Fix these errors first. No changes were made.');
-		throw new ExpectedError([lead, ...errors.slice(0, 5).map(describeError)].join('\n'));
-	}
+	const added = listNewFindings([old], files, targets);
+	refuseFindings([
+		...listNewErrors([old], files, targets),
+		...added.filter(each => each.severity !== 'error' && breaksKubeadm(each)),
+	]);
+	return added;
 }

@@ -17,6 +17,18 @@ export function mergeSettings(real: Settings, rendered: Rendered): SettingChange
 	});
 }
 
+/** The keys of the changes that return to what kubeadm writes by itself. Probes, ports and mounts only follow from these. */
+export function listLeftOut(
+	changes: readonly SettingChange[],
+	{ wanted, plain }: Rendered,
+	component: string,
+): string[] {
+	return changes
+		.map(({ key }) => key)
+		.filter(key => component === 'kubelet' || /^(?:--|env |volumes )/.test(key))
+		.filter(key => isSame(wanted.get(key), plain.get(key)));
+}
+
 function findReason(present: Setting | undefined, key: string, rendered: Rendered): Reason | undefined {
 	const [old, wanted, plain] = [rendered.old.get(key), rendered.wanted.get(key), rendered.plain.get(key)];
 	if (isSame(present, wanted)) {

@@ -12,6 +12,8 @@ export interface MergedFile extends AllowedChanges {
 	readonly machine: Machine;
 	readonly component: string;
 	readonly path: string;
+	/** The keys of the settings that go because the file no longer has them. */
+	readonly leftOut: readonly string[];
 	/** The flags that stay although kubeadm would not write them. */
 	readonly handFlags: readonly Pick<NodeFlag, 'name' | 'value'>[];
 }
@@ -24,6 +26,20 @@ export function listHandFlags(files: readonly MergedFile[]): NodeFlag[] {
 	const groups = Map.groupBy(all, ({ component, name, value }) => JSON.stringify([component, name, value]));
 	return [...groups.values()].flatMap(([first, ...rest]) =>
 		first ? [{ ...first, hosts: [first, ...rest].flatMap(({ hosts }) => hosts) }] : [],
+	);
+}
+
+export function listWarnings(files: readonly MergedFile[]): string[] {
+	return describeEach(
+		files,
+		({ leftOut }) => leftOut,
+		(component, hosts, keys) =>
+			t(
+				'The file leaves out settings that the cluster has, so {0} on {1} loses them: {2}. To keep one, add it to the file.',
+				component,
+				hosts,
+				keys,
+			),
 	);
 }
 

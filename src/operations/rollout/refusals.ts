@@ -7,7 +7,7 @@ import { lowersSafety } from '../../host/changes/propose/safe-corrections.ts';
 import type { SettingChange } from './setting-change.ts';
 import { isFlag, isSame, readSettings, valueOfFlag, type Setting, type Settings } from './settings.ts';
 
-type Topic = Exclude<FixedTopic, 'lasting'> | 'version' | 'other';
+type Topic = Exclude<FixedTopic, 'lasting' | 'tokens'> | 'version' | 'other';
 
 function explain(topic: Topic): string {
 	return {
@@ -96,7 +96,7 @@ export function allowChanges(
 	for (const { key, to } of changes) {
 		const topic = findTopic(component, key);
 		// `reviewEdits` refuses these, unless they return to the value that the cluster has used.
-		if (topic && topic !== 'lasting') {
+		if (topic && topic !== 'lasting' && topic !== 'tokens') {
 			const refusal = t('A rollout cannot change {0} of {1} on {2}.', key, component, host);
 			throw new ExpectedError(`${refusal} ${explain(topic)}`);
 		}

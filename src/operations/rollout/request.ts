@@ -16,6 +16,8 @@ export interface Rollout {
 	readonly plan: Plan | undefined;
 	/** The plan is an interrupted rollout of the same file, whose last change is not confirmed yet. */
 	readonly isResumed?: true;
+	/** One of the warnings of the plan is about security. */
+	readonly lowersSecurity?: boolean;
 	/** A setting of the file is not running, and the rollout leaves it so. */
 	readonly isIncomplete?: boolean;
 	/** They stay. Their values can be secrets, and are never stored. */

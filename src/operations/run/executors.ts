@@ -2,7 +2,9 @@ import { join } from 'node:path';
 import { etcdExecutor } from './etcd/executor.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { nodeExecutor } from './ssh/node-executor.ts';
-import { sshExecutor } from './ssh/ssh-executor.ts';
+import { findPlanHost, sshExecutor } from './ssh/ssh-executor.ts';
+import { withTokenTrial } from './changes/hosts/token-trial.ts';
+import { shellOn } from '../../host/node/shell.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
@@ -44,7 +46,9 @@ export async function openExecutors(
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),
 		ssh: sshExecutor(hosts, hostSecrets, sharing),
-		node: nodeExecutor(hosts, hostSecrets, sharing),
+		node: withTokenTrial(nodeExecutor(hosts, hostSecrets, sharing), (host, signal) =>
+			shellOn(findPlanHost(hosts, host), { secrets: hostSecrets[host], signal, sharing }),
+		),
 		object: objectExecutor(hosts, hostSecrets),
 		config: configExecutor(hosts, hostSecrets, folder),
 		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),

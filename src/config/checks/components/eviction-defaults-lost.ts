@@ -1,18 +1,10 @@
 import { t } from '../../../base/localize.ts';
 import { configCheck, isWhole } from '../../analysis/config-check.ts';
 import { booleanOf, fieldAt, isOpaque, problemAt } from '../../analysis/config-tree.ts';
+import { defaultEvictionHard } from '../../kubeadm/kubelet-values.ts';
 import { canHideFields } from '../../kubeadm/value.ts';
 import { componentsOf, settingOf } from '../../schema/components.ts';
 import { resourceProblem } from '../../schema/flags/flag-types.ts';
-
-/** Source: `DefaultEvictionHard` of the kubelet. */
-const defaults = {
-	'memory.available': '100Mi',
-	'nodefs.available': '10%',
-	'nodefs.inodesFree': '5%',
-	'imagefs.available': '15%',
-	'imagefs.inodesFree': '5%',
-};
 
 /** One hard threshold replaces all default ones. The kubelet then lets the memory or the disk of its node run out. */
 export default configCheck({
@@ -39,7 +31,7 @@ export default configCheck({
 			) {
 				continue;
 			}
-			const missing = Object.entries(defaults).filter(([signal]) => !text.includes(signal));
+			const missing = Object.entries(defaultEvictionHard).filter(([signal]) => !text.includes(signal));
 			const message = !text.includes('fs.available')
 				? t(
 						'The kubelet no longer evicts pods when the disk fills, because these thresholds become 0: {0}.',

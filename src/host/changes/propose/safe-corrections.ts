@@ -55,8 +55,12 @@ function canRemove({ key, own }: Correction, subject: Subject): boolean {
 	// The other items of a list would be lost.
 	const isList = own?.value.includes(',') === true || key.endsWith(']');
 	const isNeeded = essential.test(key) || isOfData(key) || key.includes('service-cluster-ip-range');
-	const protects = (isSecuritySetting(key) && !tuning.test(key)) || turnsProtectionOff(key, own?.value, undefined);
+	const protects = isProtecting(key) || turnsProtectionOff(key, own?.value, undefined);
 	return !isOfPod && !isList && !isNeeded && !protects && keepsQuota(key, undefined, subject);
+}
+
+export function isProtecting(key: string): boolean {
+	return isSecuritySetting(key) && !tuning.test(key);
 }
 
 export function lowersSafety(key: string, before: string | undefined, after: string): boolean {

@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
 import type { SshHost } from '../../../net/ssh/ssh-host.ts';
+import { joinRisks } from '../../changes/effects/edit-effects.ts';
 import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import { listWaysBack } from '../../changes/hosts/node-notes.ts';
 import { trialInStages, trialOf } from '../../changes/hosts/node-steps.ts';
@@ -28,7 +29,11 @@ export async function prepareHostChanges(
 	return {
 		trials: groups.map(trialOf),
 		hosts: await hosts.list(),
-		...describePlanned(planned, context),
+		...describePlanned(
+			planned,
+			context,
+			planned.flatMap(({ effects }) => effects?.upgradeNotes ?? []),
+		),
 	};
 }
 
@@ -63,16 +68,22 @@ export async function prepareStages(staged: readonly StagedHost[], context: Chan
 function describePlanned(
 	planned: readonly PlannedHost[],
 	{ planId }: Pick<ChangeContext, 'planId'>,
-): Pick<PreparedChanges, 'diffs' | 'notes' | 'warnings'> {
+	upgradeNotes: readonly string[] = [],
+): Omit<PreparedChanges, 'trials' | 'hosts'> {
+	const effects = planned.flatMap(each => each.effects ?? []);
 	// The summary of a plan shows only its first notes.
 	const notes = [
+		...effects.flatMap(each => each.notes),
+		...upgradeNotes,
 		...planned.flatMap(({ interruptions }) => interruptions),
 		...planned.flatMap(({ work }) => listWaysBack({ ...work, planId })),
 	];
 	return {
 		diffs: planned.flatMap(({ diffs }) => diffs),
 		notes: [...new Set(notes)],
-		warnings: planned.flatMap(({ warnings }) => warnings),
+		...joinRisks(effects),
+		lowersSecurity: effects.some(each => each.lowersSecurity),
+		ofUndo: joinRisks(effects.map(each => each.ofUndo)),
 	};
 }
 

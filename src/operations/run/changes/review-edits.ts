@@ -1,20 +1,19 @@
 import type { Run } from '../../../app/diagnosis.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { warnOfWiderListeners } from '../../../host/changes/propose/wider-listeners.ts';
 import { askHost, forPlan } from '../../../host/node/ask-host.ts';
 import type { HostShell } from '../../../host/node/shell.ts';
 import { readNode, type NodeSetup } from '../../../host/state/node.ts';
 import { addStoredMembers } from '../../../host/state/stored-members.ts';
-import { listEditWarnings } from '../../changes/edit-warnings.ts';
 import { findMachine, type EditedHost, type FileEdit } from '../../changes/edited-host.ts';
+import { judgeEdits, type EditEffects } from '../../changes/effects/edit-effects.ts';
 import { changesPodSettings } from '../../changes/hosts/member-effects.ts';
 import { findFormerQuota } from '../../changes/lasting-etcd.ts';
 import { findLastingChange } from '../../changes/lasting-settings.ts';
 import { lintEdit } from '../../changes/lint-edit.ts';
 
 export interface EditReview {
-	readonly warnings: readonly string[];
+	readonly effects: EditEffects;
 	/** The host as the new texts set it up. It can contain secrets. */
 	readonly setup: NodeSetup;
 	/** The kubelet ends or replaces its pods with the new settings. */
@@ -30,12 +29,13 @@ export async function reviewEdits(
 	run: Run,
 ): Promise<EditReview> {
 	const machine = findMachine(host, run);
-	const errors = edits.flatMap(edit => lintEdit(edit, machine, run));
+	const linted = edits.map(edit => lintEdit(edit, machine, run));
 	const [before, after] = await Promise.all([
 		readSetup(shell, new Map()),
 		readSetup(shell, new Map(edits.map(edit => [edit.path, edit.after]))),
 	]);
 	const edited: EditedHost = { machine, edits, before, after };
+	const effects = judgeEdits(edited, linted, run);
 	const lasting = findLastingChange(edited, run);
 	if (lasting !== undefined) {
 		throw new ExpectedError(
@@ -44,7 +44,7 @@ export async function reviewEdits(
 	}
 	const formerQuotaBytes = findFormerQuota(edited);
 	return {
-		warnings: [...warnOfWiderListeners(edited), ...errors, ...listEditWarnings(edited)],
+		effects,
 		setup: after,
 		replacesPods: changesPodSettings(before, after),
 		...(formerQuotaBytes !== undefined && { formerQuotaBytes }),

@@ -7,7 +7,7 @@ import type { NodeInCluster } from '../../../host/changes/kubeadm-settings.ts';
 import { hostFileName } from '../../../model/host.ts';
 import type { TextChange } from '../../changes/request.ts';
 import { planCertificate } from '../../rollout/certificate.ts';
-import { mergeSettings } from '../../rollout/merge-settings.ts';
+import { listLeftOut, mergeSettings } from '../../rollout/merge-settings.ts';
 import type { Rendered } from '../../rollout/setting-change.ts';
 import { listNamedFiles } from '../../rollout/named-files.ts';
 import type { MergedFile } from '../../rollout/notes.ts';
@@ -127,8 +127,9 @@ async function mergeFile(
 	const text = writeSettings({ name, component, text: original }, changes, rendered.wanted);
 	const result = readSettings(text, component);
 	const handFlags = findOwnFlags(component, result, rendered.wanted, skipped);
+	const leftOut = listLeftOut(changes, rendered, component);
 	return {
-		file: { machine, component, path, changes, skipped, handFlags },
+		file: { machine, component, path, changes, skipped, leftOut, handFlags },
 		changes: changes.length > 0 ? [{ kind: 'write-file', host, path, original, text }] : [],
 		result,
 	};

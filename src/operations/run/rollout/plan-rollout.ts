@@ -1,13 +1,16 @@
 import type { Run } from '../../../app/diagnosis.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
+import { yamlText } from '../../../base/yaml-text.ts';
 import type { Machine } from '../../../host/analysis/machine.ts';
 import type { NodeInCluster } from '../../../host/changes/kubeadm-settings.ts';
 import { planOfTrials } from '../../changes/changes-plan.ts';
+import { describeRejection, TokensRejected } from '../../changes/effects/token-settings.ts';
+import { describeFinding, isOfSecurity } from '../../changes/lint-edit.ts';
 import type { ChangeContext, ChangeTarget } from '../../changes/request.ts';
 import { planId } from '../../maintenance/parts.ts';
-import { readKubeadmFile, refuseNewErrors, type KubeadmFile } from '../../rollout/kubeadm-file.ts';
-import { listHandFlags, listNotes } from '../../rollout/notes.ts';
+import { lintRollout, readKubeadmFile, type KubeadmFile } from '../../rollout/kubeadm-file.ts';
+import { listHandFlags, listNotes, listWarnings } from '../../rollout/notes.ts';
 import type { Rollout, RolloutRequest } from '../../rollout/request.ts';
 import { demandNodes, isControlPlane, listKubeadmNodes, refuseManaged } from '../../rollout/rollout-nodes.ts';
 import { readSettings } from '../../rollout/settings.ts';
@@ -53,7 +56,7 @@ async function planNew(
 	const present = { cluster: stored.cluster.text, kubelet: stored.kubelet.text };
 	const version = String(readSettings(present.cluster, '').get('kubernetesVersion')?.value ?? '');
 	const targets = { kubernetes: version.replace(/^v/, '') };
-	refuseNewErrors(present, [file.source], targets);
+	const findings = lintRollout(present, [file.source], targets);
 	const compared = await compareConfigurations(present, file, name, await openKubeadm(logins, version));
 	if (compared.next.kubelet !== present.kubelet) {
 		demandNodes(context.run, 'all');
@@ -62,24 +65,42 @@ async function planNew(
 	const nodes = await Promise.all(
 		logins.map(login => mergeNode(login, placeInCluster(login.machine, logins, context.run), compared, beside)),
 	);
-	refuseNewErrors(present, await beside.list(), targets);
+	// The review of each node warns of those that are copied to it.
+	lintRollout(present, await beside.list(), targets);
 	const files = nodes.flatMap(node => node.files);
 	const notes = [...new Set([...file.notes, ...listNotes(files), ...nodes.flatMap(node => node.notes)])];
 	const changed = nodes.filter(({ stages }) => stages.length > 0);
 	const ofConfigMaps = await prepareConfigMaps(stored, compared.next, context);
 	const prepared = [
-		...(changed.length > 0 ? [await prepareStages(changed, context)] : []),
+		...(changed.length > 0 ? [await prepareStages(changed, context).catch(inTermsOfFile)] : []),
 		...(ofConfigMaps ? [ofConfigMaps] : []),
 	];
+	const warnings = [
+		...prepared.flatMap(each => each.warnings ?? []),
+		...findings.map(describeFinding),
+		...listWarnings(files),
+	];
+	const lowersSecurity = findings.some(isOfSecurity) || prepared.some(each => each.lowersSecurity);
 	const title = t('Roll out {0}', name.replace(/^.*[/\\]/, ''));
 	const plan =
 		prepared.length > 0
 			? {
 					...planOfTrials({ title, reasons: notes, prepared, createdAt }, context),
+					...(warnings.length > 0 && { warnings: [...new Set(warnings)] }),
 					rollout: await beside.identify(context.planId),
 				}
 			: undefined;
-	return { plan, isIncomplete: nodes.some(node => node.isIncomplete), handFlags: listHandFlags(files), notes };
+	const isIncomplete = nodes.some(node => node.isIncomplete);
+	return { plan, lowersSecurity, isIncomplete, handFlags: listHandFlags(files), notes };
+}
+
+/** The review of a node names flags, and the user edits a ClusterConfiguration. */
+function inTermsOfFile(error: unknown): never {
+	if (!(error instanceof TokensRejected)) {
+		throw error;
+	}
+	const advice = t('Keep the old values. In apiServer.extraArgs, replace the items of these names with:');
+	throw new ExpectedError([describeRejection(), advice, yamlText(error.working).trimEnd()].join('\n'));
 }
 
 /** That of the first control plane node, if all have the cluster's version. */

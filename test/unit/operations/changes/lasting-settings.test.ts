@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { listEditWarnings } from '../../../../src/operations/changes/edit-warnings.ts';
 import { findLastingChange } from '../../../../src/operations/changes/lasting-settings.ts';
 import { lintEdit } from '../../../../src/operations/changes/lint-edit.ts';
 import { judgeRecorded } from '../../../support/judged-drills.ts';
@@ -18,7 +17,7 @@ describe('An edit on a kubeadm node', () => {
 		change(after);
 		const host = { machine, edits: [{ path: '', before: text, after: '' }], before: machine.state, after };
 		const run = { collected: { facts: { ...facts, hosts: [machine] } }, report };
-		return { refusal: findLastingChange(host, run), warnings: listEditWarnings(host) };
+		return { refusal: findLastingChange(host, run) };
 	}
 	const find = (state, name) => state.components.find(({ component }) => component === name);
 	const set =
@@ -55,7 +54,7 @@ describe('An edit on a kubeadm node', () => {
 	});
 
 	it('is allowed for other flags, and for the default prefix', () => {
-		assert.deepEqual(edit(set(api, 'max-requests-inflight', '800')), { refusal: undefined, warnings: [] });
+		assert.equal(edit(set(api, 'max-requests-inflight', '800')).refusal, undefined);
 		assert.equal(edit(set(api, 'etcd-prefix', '/registry')).refusal, undefined);
 	});
 
@@ -80,21 +79,11 @@ describe('An edit on a kubeadm node', () => {
 		assert.match(edit(change, down, '    # - --encryption-provider-config=/etc/e.yaml').refusal ?? '', /new keys/);
 	});
 
-	it('warns of what acts at once and for good', () => {
-		const kubelet = line => state =>
-			void (state.files.find(({ use }) => use === 'kubelet-config').text += `\n${line}\n`);
-		assert.match(edit(set(api, 'event-ttl', '5m')).warnings.join(), /retention/);
-		assert.match(edit(set('etcd', 'auto-compaction-retention', '1')).warnings.join(), /retention/);
-		assert.match(edit(set('kubelet', 'eviction-hard', 'memory.available<4Gi')).warnings.join(), /eviction/);
-		assert.match(edit(kubelet('maxPods: 20')).warnings.join(), /maxPods/);
-		assert.deepEqual(edit(kubelet('maxPods: 200')).warnings, []);
-	});
-
 	it('is refused for a new error that stops a program which works, with its line', () => {
 		const machine = facts.hosts.find(({ name }) => name === 'cp-1');
 		const { path, text } = machine.state.files.find(each => each.path.endsWith('/kube-scheduler.yaml'));
 		const lint = after => lintEdit({ path, before: text, after }, machine, { collected: { facts }, report });
 		assert.throws(() => lint(text.replace('--leader-elect', '--leader-elekt')), /scheduler\.yaml:\d+: .*leader-elekt/);
-		assert.deepEqual(lint(text.replace('--leader-elect=true', '--leader-elect=false')), []);
+		assert.deepEqual(lint(text.replace('--leader-elect=true', '--leader-elect=false')).added, []);
 	});
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readKubeadmFile, refuseNewErrors } from '../../../../src/operations/rollout/kubeadm-file.ts';
+import { lintRollout, readKubeadmFile } from '../../../../src/operations/rollout/kubeadm-file.ts';
 
 const cluster = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34.3\n';
 const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
@@ -24,8 +24,25 @@ describe('The file of a rollout', () => {
 
 	it('is refused for an error of lint, in its line, unless the cluster has it too or its document stays out', () => {
 		const check = (present: string, ...documents: string[]) =>
-			refuseNewErrors({ cluster: present, kubelet }, [read(...documents).source], { kubernetes: '1.34.3' });
+			lintRollout({ cluster: present, kubelet }, [read(...documents).source], { kubernetes: '1.34.3' });
 		assert.throws(() => check(cluster, init, cluster + typo), /\nown\.yaml:10: .*leader-elekt[^\n]*$/);
 		check(cluster + typo, init, cluster + typo);
+	});
+
+	describe('with a flag that lint warns of', () => {
+		const lint = (present: string, text: string) =>
+			lintRollout({ cluster: present, kubelet }, [read(text).source], { kubernetes: '1.34.3' }).map(each => each.check);
+
+		it('has the warning, unless the cluster has it too', () => {
+			const unsafe = `${cluster}etcd:\n  local:\n    extraArgs:\n    - {name: unsafe-no-fsync, value: "true"}\n`;
+			assert.deepEqual(lint(cluster, unsafe), ['config/etcd-unsafe-setting']);
+			assert.deepEqual(lint(unsafe, unsafe), []);
+		});
+
+		it('is refused if it breaks kubeadm, with the value that works', () => {
+			const locked = `${cluster}apiServer:\n  extraArgs:\n  - {name: authorization-mode, value: Node}\n`;
+			assert.throws(() => lint(cluster, locked), /own\.yaml:6: .*"Node,RBAC"/);
+			assert.deepEqual(lint(locked, locked), []);
+		});
 	});
 });

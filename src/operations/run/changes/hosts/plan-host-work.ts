@@ -8,6 +8,7 @@ import { lookMs } from '../../../../host/node/shell.ts';
 import type { FileChange } from '../../../../model/changes/file-change.ts';
 import type { MachineChange } from '../../../../model/changes/machine-change.ts';
 import { outputOf } from '../../../../net/ssh/ssh.ts';
+import type { EditEffects } from '../../../changes/effects/edit-effects.ts';
 import { digestScript } from '../../../changes/hosts/change-script.ts';
 import { mayInterruptMember, mayStartMember } from '../../../changes/hosts/member-effects.ts';
 import { memberComponents } from '../../../changes/hosts/member-probe.ts';
@@ -29,6 +30,7 @@ import { findStartObstacle } from '../../../changes/start-obstacle.ts';
 import type { FileDiff } from '../../../plan.ts';
 import type { NodeLogin } from '../node-login.ts';
 import { reviewEdits, type EditReview } from '../review-edits.ts';
+import { demandKubeletAccess } from './kubelet-access.ts';
 import { digestOf, toNewText } from './new-texts.ts';
 import { readEdits } from './read-edits.ts';
 import type { VoteSurvey } from './survey-votes.ts';
@@ -37,7 +39,8 @@ export type HostChange = FileChange | MachineChange | TextChange;
 
 export interface PlannedHost extends HostWork {
 	readonly diffs: readonly FileDiff[];
-	readonly warnings: readonly string[];
+	/** Undefined without an edit. */
+	readonly effects: EditEffects | undefined;
 	readonly interruptions: readonly string[];
 	/** None of the components that the work concerns is working. */
 	readonly isDown: boolean;
@@ -66,6 +69,7 @@ export async function planHostWork(
 		all.filter(change => change.kind === 'edit-file' || change.kind === 'write-file'),
 	);
 	const others = all.filter(change => change.kind !== 'edit-file' && change.kind !== 'write-file');
+	await demandKubeletAccess(login, others, planning.run);
 	const changes = { machine, edits, others };
 	const services = listServices(changes);
 	const review = edits.length > 0 ? await reviewEdits(shell, { host: name, edits }, planning.run) : undefined;
@@ -96,7 +100,7 @@ export async function planHostWork(
 			before: hideSecrets({ host: name, path }, before),
 			after: texts[index]?.text ?? '',
 		})),
-		warnings: review?.warnings ?? [],
+		effects: review?.effects,
 		interruptions: listInterruptions(work, state),
 		isDown: isDown(work, survey),
 		isRunning: services.some(({ component }) => componentIn(state, component)?.process),
