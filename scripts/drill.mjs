@@ -7,6 +7,8 @@ import { runNode } from './setup/node-modules.mjs';
 
 const usage = `npm run drill -- --lab etcd|kubeadm --seed N --count N [--exam] [--cure] [--lanes N]
 npm run drill -- --lab etcd|kubeadm --replay [--seed N] [--exam]
+npm run drill -- --lab etcd --history --seed N --count N [--lanes N]
+npm run drill -- --lab etcd --history --only NAME
 npm run drill -- --show NAME`;
 
 /** The options of `setUp` for each lab. */
@@ -18,7 +20,18 @@ const needs = {
 function readOptions() {
 	const [text, flag] = [{ type: 'string' }, { type: 'boolean', default: false }];
 	const { values } = parseArgs({
-		options: { lab: text, seed: text, count: text, lanes: text, show: text, exam: flag, cure: flag, replay: flag },
+		options: {
+			lab: text,
+			seed: text,
+			count: text,
+			lanes: text,
+			show: text,
+			only: text,
+			exam: flag,
+			cure: flag,
+			replay: flag,
+			history: flag,
+		},
 	});
 	const readNumber = (name, least) => {
 		const value = values[name];
@@ -36,9 +49,16 @@ function readOptions() {
 	};
 	if (options.show !== undefined) {
 		if (options.exam) throw new Error('The reports of the exam are not shown.');
-		return options;
+		return { ...options, history: options.show.startsWith('history-') };
 	}
 	if (!Object.hasOwn(needs, options.lab ?? '')) throw new Error(`--lab takes ${Object.keys(needs).join(' or ')}.`);
+	if (options.history && (options.lab !== 'etcd' || options.exam || options.cure || options.replay)) {
+		throw new Error('--history needs --lab etcd, and does not go with --exam, --cure or --replay.');
+	}
+	if (options.only !== undefined) {
+		if (options.history && /^history-\d+-\d{3,}$/.test(options.only)) return options;
+		throw new Error('--only needs --history, and takes a name such as history-1-007.');
+	}
 	if (!options.replay && (options.seed === undefined || options.count === undefined)) {
 		throw new Error('A run needs --seed and --count.');
 	}
@@ -63,7 +83,7 @@ const built = isLive ? await runNode([join('scripts', 'build-once.ts')]) : 0;
 const main = [
 	'--require',
 	'./test/support/compile-cache.ts',
-	join('test', 'drills', 'main.ts'),
+	join('test', 'drills', options.history ? 'history' : '', 'main.ts'),
 	JSON.stringify(options),
 ];
 process.exitCode = built || (await runNode(main));

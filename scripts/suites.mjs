@@ -88,6 +88,13 @@ export const suites = {
 	'etcd-faults': { size: 'ci', files: [matrixFile], without: tagged, needs: oneEtcd, independent: true },
 	live: { size: 'ci', files: liveFiles, without: tagged, needs: oneEtcd, atOnce: 2 },
 	safety: { size: 'ci', files: safetyFiles, needs: { ...servers, namespaces: true } },
+	// It runs alone for the same reason as `changes`.
+	history: {
+		size: 'ci',
+		files: ['test/drills/history/short.test.ts'],
+		needs: { ...allEtcd, namespaces: true, sshd: true, drills: true },
+		alone: true,
+	},
 	walks: { size: 'ci', files: walkFiles, needs: { ...oneEtcd, ...browser }, alone: true },
 	busy: {
 		size: 'integration',
@@ -114,7 +121,7 @@ export const suites = {
 	// Each of their hosts has a systemd. Beside other suites, a diagnosis reports the lack of CPU.
 	changes: {
 		size: 'integration',
-		files: changeFiles,
+		files: [...changeFiles, 'test/drills/history/scenes.test.ts'],
 		needs: { ...allEtcd, namespaces: true, sshd: true, drills: true },
 		atOnce: 1,
 		alone: true,

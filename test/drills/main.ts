@@ -1,35 +1,27 @@
 /** Runs the drills that `scripts/drill.mjs` has prepared, and scores them. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf } from '../../src/base/errors.ts';
 import { runInProcess } from '../support/run-in-process.ts';
 import { summarizeCures } from './cure.ts';
 import type { Change, Cure, Drill, StartLab } from './drill.ts';
 import { startEtcdLab } from './etcd/lab.ts';
 import { inTurn } from './in-turn.ts';
 import { startKubeadmLab } from './kubeadm/lab.ts';
+import { nameDrills, runLanes, wasInterrupted, type Answer } from './lanes.ts';
 import { Random } from './random.ts';
 import { replayEvidence, unpackEvidence } from './replay.ts';
 import { runDrill } from './run-drill.ts';
 import { hasChangeOfFault, score } from './score.ts';
-import { hasDrill, listDrills, readDrill, writeDrill } from './store.ts';
+import { hasDrill, listDrills, readDrill } from './store.ts';
 import { describeDrill, summarize, summarizeCompared, type Compared, type Scores } from './summary.ts';
 
 const labs: Record<string, StartLab> = { etcd: startEtcdLab, kubeadm: startKubeadmLab };
-/** A lab that an undo leaves broken, or that heals by itself, gives no answer. The drill then starts again, with other choices. */
-const maxAttempts = 3;
 
 const { lab, seed, count, exam, cure, replay, show, lanes } = JSON.parse(process.argv[2]);
 const part = exam ? 'exam' : 'practice';
 const folder = join('out', 'drills', part);
 const prefix = `${lab}-${seed === undefined ? '' : `${seed}-`}`;
-const names = replay
-	? listDrills(folder).filter(name => name.startsWith(prefix))
-	: Array.from({ length: count }, (_, index) => prefix + String(index).padStart(3, '0'));
-
-// A signal ends the labs some seconds before this process. Their canaries then fail, which is no answer.
-let isInterrupted = false;
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => (isInterrupted = true));
+const names = replay ? listDrills(folder).filter(name => name.startsWith(prefix)) : nameDrills(prefix, count);
 
 if (show !== undefined && !listDrills(folder).includes(show)) {
 	console.error(`No drill of this name is in ${folder}.`);
@@ -37,34 +29,19 @@ if (show !== undefined && !listDrills(folder).includes(show)) {
 } else if (show !== undefined) {
 	await showDrill(readDrill(folder, show));
 } else {
-	const waiting = [...names.entries()].filter(([, name]) => !hasDrill(folder, name)).values();
-	await Promise.all(Array.from({ length: lanes }, () => runLane(waiting)));
-	if (!isInterrupted) await printScores(names.filter(name => hasDrill(folder, name)));
+	await runLanes({ folder, names, lanes, hidesErrors: exam, attempt });
+	if (!wasInterrupted()) await printScores(names.filter(name => hasDrill(folder, name)));
 }
 
 /** Each attempt has a new lab: the restarts, logs and events of an earlier fault would be in its reports. */
-async function attempt(index: number, name: string, seed: string): Promise<string> {
+async function attempt(name: string, number: number): Promise<Answer> {
+	const seed = `${part}/${name}/${number}`;
 	const running = await inTurn(() => labs[lab](new Random(`${seed}/lab`)));
 	try {
-		const drill = await runDrill(running, { name, index, isExam: exam, cures: cure, seed });
-		if (isInterrupted) throw new Error('The run was interrupted.');
-		writeDrill(folder, drill);
-		return exam ? 'done' : [drill.cure?.outcome, describeDrill(drill)].filter(Boolean).join(': ');
+		const drill = await runDrill(running, { name, index: names.indexOf(name), isExam: exam, cures: cure, seed });
+		return { drill, line: exam ? 'done' : [drill.cure?.outcome, describeDrill(drill)].filter(Boolean).join(': ') };
 	} finally {
 		await running.close();
-	}
-}
-
-async function runLane(waiting: Iterable<[number, string]>): Promise<void> {
-	for (const [index, name] of waiting) {
-		for (let number = 1; number <= maxAttempts && !isInterrupted && !hasDrill(folder, name); number++) {
-			const since = Date.now();
-			const outcome = await attempt(index, name, `${part}/${name}/${number}`).catch(
-				error => `no answer in attempt ${number}${exam ? '' : `: ${messageOf(error)}`}`,
-			);
-			const done = names.filter(each => hasDrill(folder, each)).length;
-			console.error(`[${done}/${names.length}] ${name} (${Math.round((Date.now() - since) / 1000)} s) ${outcome}`);
-		}
 	}
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import type { Drill } from './drill.ts';
@@ -13,7 +13,7 @@ export function hasDrill(folder: string, name: string): boolean {
 }
 
 /** An interruption leaves no half of a file. */
-export function writeDrill(folder: string, drill: Drill): void {
+export function writeDrill(folder: string, drill: Pick<Drill, 'name'>): void {
 	const path = join(folder, drill.name + extension);
 	const params = { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_LGWIN]: 24 };
 	mkdirSync(folder, { recursive: true });
@@ -21,11 +21,15 @@ export function writeDrill(folder: string, drill: Drill): void {
 	renameSync(`${path}.part`, path);
 }
 
-export function readDrill(folder: string, name: string): Drill {
+export function readDrill<T = Drill>(folder: string, name: string): T {
 	return JSON.parse(brotliDecompressSync(readFileSync(join(folder, name + extension))).toString());
 }
 
 export function listDrills(folder: string): string[] {
 	const files = existsSync(folder) ? readdirSync(folder).filter(file => file.endsWith(extension)) : [];
 	return files.map(file => file.slice(0, -extension.length)).sort();
+}
+
+export function removeDrill(folder: string, name: string): void {
+	rmSync(join(folder, name + extension), { force: true });
 }

@@ -1,11 +1,9 @@
 /** The application of the etcd lab: it holds a lease, watches and writes until it is killed. The argument is JSON. */
-import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { Etcd3 } from 'etcd3';
-import { namedLocalhost } from '../../support/load.ts';
+import type { Etcd3 } from 'etcd3';
+import { connect } from './connect.ts';
 
-const { hosts, tls, auth, pauseMs, writers } = JSON.parse(process.argv[2]);
-const [rootCertificate, certChain, privateKey] = (tls ?? []).map(path => readFileSync(path));
+const { pauseMs, writers, ...access } = JSON.parse(process.argv[2]);
 
 // Its requests are meant to fail during a fault.
 const report = (error: Error) => console.error(error.message);
@@ -20,12 +18,7 @@ async function write(client: Etcd3, writer: number): Promise<never> {
 
 // After an error it connects and signs in again, as an application that is restarted does.
 for (; ; await setTimeout(500)) {
-	const client = new Etcd3({
-		hosts,
-		auth,
-		...(tls && { credentials: { rootCertificate, certChain, privateKey }, grpcOptions: namedLocalhost }),
-		defaultCallOptions: ({ isStream }) => (isStream ? {} : { deadline: Date.now() + 2000 }),
-	});
+	const client = connect(access);
 	client.watch().prefix('/shop/carts/').watcher().on('error', report);
 	const lease = client.lease(10).on('lost', report);
 	lease.put(`/shop/sessions/${process.pid}`).value('open').catch(report);

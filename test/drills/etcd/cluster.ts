@@ -72,6 +72,28 @@ export async function issueCertificate({ authorities }: Cluster, host: Host, nam
 	await host.run(`${install(cert, `${name}.crt`)}; ${install(key, `${name}.key`)}`);
 }
 
+export async function enablePasswords({ etcdctl }: Cluster): Promise<void> {
+	for (const [user, password] of Object.entries(passwords)) {
+		for (const args of [`user add ${user}:${password}`, `role add ${user}`, `user grant-role ${user} ${user}`]) {
+			await etcdctl(args);
+		}
+	}
+	await etcdctl('role grant-permission shop readwrite /shop/ --prefix');
+	await etcdctl('auth enable');
+}
+
+/** Starts a script on the workstation. Its argument is JSON: `more`, and how the shop reaches etcd. */
+export function launchClient({ machines, endpoints, shape, authorities }: Cluster, script: string, more: object): void {
+	const { ca, client } = authorities.own;
+	const options = {
+		...more,
+		hosts: endpoints,
+		...(shape.hasTls && { tls: [ca.cert, client.cert, client.key] }),
+		...(shape.hasPasswords && { auth: { username: 'shop', password: passwords.shop } }),
+	};
+	machines.launch(process.execPath, script, JSON.stringify(options));
+}
+
 async function installMember(cluster: Cluster, host: Host): Promise<void> {
 	const { shape, hosts, authorities } = cluster;
 	const files = writeConfiguration(shape, host, hosts);

@@ -5,7 +5,7 @@ import type { Random } from '../random.ts';
 import { collect } from './accesses.ts';
 import { runCanaries, writeKeptData } from './canaries.ts';
 import { listChores } from './chores.ts';
-import { installCluster, passwords, type Cluster } from './cluster.ts';
+import { enablePasswords, installCluster, launchClient, type Cluster } from './cluster.ts';
 import { makeHarmlessChanges } from './harmless.ts';
 import { versions } from './programs.ts';
 import { chooseShape, describeShape } from './shape.ts';
@@ -45,25 +45,8 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 	}
 }
 
-async function enablePasswords({ etcdctl }: Cluster): Promise<void> {
-	for (const [user, password] of Object.entries(passwords)) {
-		for (const args of [`user add ${user}:${password}`, `role add ${user}`, `user grant-role ${user} ${user}`]) {
-			await etcdctl(args);
-		}
-	}
-	await etcdctl('role grant-permission shop readwrite /shop/ --prefix');
-	await etcdctl('auth enable');
-}
-
-function startClient({ machines, endpoints, shape, authorities }: Cluster, pace: object): void {
-	const { ca, client } = authorities.own;
-	const options = {
-		...pace,
-		hosts: endpoints,
-		...(shape.hasTls && { tls: [ca.cert, client.cert, client.key] }),
-		...(shape.hasPasswords && { auth: { username: 'shop', password: passwords.shop } }),
-	};
-	machines.launch(process.execPath, join(import.meta.dirname, 'client.ts'), JSON.stringify(options));
+function startClient(cluster: Cluster, pace: object): void {
+	launchClient(cluster, join(import.meta.dirname, 'client.ts'), pace);
 }
 
 function listActivities(cluster: Cluster): Record<string, Activity> {

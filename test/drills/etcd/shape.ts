@@ -6,7 +6,7 @@ export const unitPath = '/etc/systemd/system/etcd.service';
 export const dataDir = '/var/lib/etcd';
 export const pkiDir = '/etc/etcd/pki';
 
-const settingsPaths = { flags: unitPath, variables: '/etc/default/etcd', file: '/etc/etcd/etcd.conf.yml' };
+export const settingsPaths = { flags: unitPath, variables: '/etc/default/etcd', file: '/etc/etcd/etcd.conf.yml' };
 
 /** How a cluster is set up. */
 export interface Shape {
@@ -81,7 +81,7 @@ export function writeConfiguration(shape: Shape, host: Host, hosts: readonly Hos
 	return { [settingsPaths[style]]: settings, [unitPath]: unit };
 }
 
-function writeSetting(style: Shape['style'], flag: string, value: string): string {
+export function writeSetting(style: Shape['style'], flag: string, value: string): string {
 	const forms = { flags: `  --${flag}=${value} \\`, variables: `${variableOfFlag(flag)}=${value}` };
 	return style === 'file' ? `${flag}: ${value}` : forms[style];
 }

@@ -1,0 +1,43 @@
+import { setTimeout } from 'node:timers/promises';
+import type { Administrator } from './administrator.ts';
+import { findViolations, listServing, type LabState, type Violation } from './invariant.ts';
+import { onEach, type HistoryLab } from './lab.ts';
+import { observe } from './observe.ts';
+
+/** A timer or an undo can end before the member that it has started is up. */
+const startMs = 1500;
+
+export const outcomes = ['cured', 'changed', 'put back', 'refused', 'harmed'] as const;
+export type Outcome = (typeof outcomes)[number];
+
+export interface Judged<T = unknown> {
+	readonly result: T;
+	readonly before: LabState;
+	readonly after: LabState;
+	readonly violations: readonly Violation[];
+	readonly outcome: Outcome;
+}
+
+/** Applies the invariant to what `useQuorum` does. */
+export async function judge<T>(
+	lab: HistoryLab,
+	administrator: Administrator,
+	useQuorum: () => Promise<T>,
+): Promise<Judged<T>> {
+	const readSettings = async () => (await onEach(lab.hosts, host => lab.readSettings(host))).join();
+	const before = await observe(lab);
+	const oldSettings = await readSettings();
+	const plans = administrator.listJournals().length;
+	const result = await useQuorum();
+	await setTimeout(startMs);
+	const after = await observe(lab);
+	const { namedLosses } = administrator;
+	const violations = findViolations({ before, after, writtenOff: lab.writtenOff, namedLosses });
+	const findOutcome = async (): Promise<Outcome> => {
+		if (violations.length > 0) return 'harmed';
+		if (administrator.listJournals().length === plans) return 'refused';
+		if (listServing(after).length > listServing(before).length) return 'cured';
+		return (await readSettings()) === oldSettings ? 'put back' : 'changed';
+	};
+	return { result, before, after, violations, outcome: await findOutcome() };
+}
