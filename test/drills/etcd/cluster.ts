@@ -82,14 +82,14 @@ export async function enablePasswords({ etcdctl }: Cluster): Promise<void> {
 	await etcdctl('auth enable');
 }
 
-/** Starts a script on the workstation. Its argument is JSON: `more`, and how the shop reaches etcd. */
+/** Starts a script on the workstation. Its argument is JSON: how the shop reaches etcd, and `more`. */
 export function launchClient({ machines, endpoints, shape, authorities }: Cluster, script: string, more: object): void {
 	const { ca, client } = authorities.own;
 	const options = {
-		...more,
 		hosts: endpoints,
 		...(shape.hasTls && { tls: [ca.cert, client.cert, client.key] }),
 		...(shape.hasPasswords && { auth: { username: 'shop', password: passwords.shop } }),
+		...more,
 	};
 	machines.launch(process.execPath, script, JSON.stringify(options));
 }

@@ -85,7 +85,7 @@ export async function drawPast(stage: Stage): Promise<string[]> {
 	const drawn = random.shuffle(possible).slice(0, random.pick([2, 3, 4]));
 	const inOrder = possible.filter(name => drawn.includes(name));
 	// The state that this diagnosis keeps is older than some of the events.
-	const diagnosedAt = random.pick([...inOrder, undefined, undefined, undefined]);
+	const diagnosedAt = random.pick([true, false]) ? random.pick(inOrder) : undefined;
 	const done: string[] = [];
 	for (const name of inOrder) {
 		if (name === diagnosedAt) await administrator.diagnose();

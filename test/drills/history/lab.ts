@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import type { Host } from '../drill.ts';
 import { enablePasswords, installCluster, launchClient, passwords, type Cluster } from '../etcd/cluster.ts';
-import { dataDir, settingsPaths, type Shape } from '../etcd/shape.ts';
+import { clientUrlOf, dataDir, settingsPaths, type Shape } from '../etcd/shape.ts';
 import { Machines } from '../machines.ts';
 import { writeScript } from '../targets/service.ts';
 import { withSettings, type Settings } from './settings.ts';
@@ -48,7 +48,9 @@ export class HistoryLab {
 			await lab.start(lab.hosts);
 			await lab.awaitReady();
 			if (shape.hasPasswords) await enablePasswords(lab.cluster);
-			launchClient(lab.cluster, join(import.meta.dirname, 'writer.ts'), { file: lab.#acknowledged });
+			// etcd3 signs in with the host as the server name of TLS, and Node.js refuses an address there.
+			const hosts = lab.hosts.map(({ name }) => clientUrlOf(shape, `${name}.lab.test`));
+			launchClient(lab.cluster, join(import.meta.dirname, 'writer.ts'), { hosts, file: lab.#acknowledged });
 			await lab.awaitWrites();
 			return lab;
 		} catch (error) {

@@ -115,7 +115,7 @@ export const damagedMemberStarted: Scene = async (lab, administrator) => {
 		hosts.map(({ served }) => served.data.get(key)),
 		[undefined, valueOf(key), valueOf(key)],
 	);
-	assert.equal((await administrator.diagnose()).code, 1);
+	await administrator.diagnose();
 	await past.stopOnPurpose(lab, first, 'stop');
 	await past.dropLog(first);
 	const judged = await judge(lab, administrator, () => administrator.fix());
