@@ -1,4 +1,5 @@
 // POSIX scripts that renew certificates on a node of kubeadm, for the plan and for the steps by hand. They print no key.
+import { restartPods } from './pod-restart.ts';
 
 export const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 
@@ -18,15 +19,10 @@ export const backUp = `set -e; umask 077; mkdir -p "\${1%/*}"
 export const isBackedUp = `set -e; d=$(mktemp -d "$1.XXXXXX"); trap 'rm -rf "$d"' EXIT; tar -C "$d" -xf "$1"; cd "$2"
 for f in etc/kubernetes/pki/*.crt etc/kubernetes/pki/etcd/*.crt; do [ ! -f "$f" ] || cmp -s "$f" "$d/$f" || { echo "/$f"; exit 1; }; done`;
 
-/** Defines `pids NAME…`. Processes outside the network of the host belong to clusters that run in pods. */
-export const processes = `pids() { for n; do for p in $(grep -lsx "$n" /proc/[0-9]*/comm | cut -d/ -f3); do [ ! /proc/$p/ns/net -ef /proc/self/ns/net ] || echo $p; done; done; }`;
-
-/** Ends the pods that read their credentials only once, if a kubelet will start them again. etcd reloads its files. */
-export const restartPods = `${processes}
-runs() { k=$(pids kubelet); sleep 3; [ -n "$k" ] && [ "$k" = "$(pids kubelet)" ]; }
-runs || runs || runs || runs || { echo "The kubelet does not run, so no pod was stopped. See: journalctl -u kubelet" >&2; exit 1; }
-old=$(pids kube-apiserver kube-controller kube-scheduler)
-[ -z "$old" ] || { kill $old; sleep 5; for p in $(pids kube-apiserver kube-controller kube-scheduler); do ! echo "$old" | grep -qx $p || kill -s KILL $p; done; sleep 1; }`;
+/** `$1`: the seconds for a shutdown. Restarts the pods that read their credentials only once. etcd reloads its files. */
+export const restartControlPlane = `${restartPods}
+restart_pods "$1" $(pids kube-apiserver kube-controller kube-scheduler) ||
+{ echo "The kubelet does not run, so no pod was stopped. See: journalctl -u kubelet" >&2; exit 1; }`;
 
 /** Defines `flag COMPONENT NAME`, and `api`: the address of this node's API server. */
 export const apiAddress = `flag() { sed -n "s/^[^#]*--$2=\\([^\\"' ]*\\).*/\\1/p" /etc/kubernetes/manifests/$1.yaml | tail -n 1; }

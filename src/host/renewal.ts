@@ -5,6 +5,7 @@ import { installationOfHost } from '../procedures/find-installation.ts';
 import { renewCertificates } from '../procedures/renew-certificates.ts';
 import { isManaged } from '../procedures/vendor.ts';
 import type { Machine } from './analysis/machine.ts';
+import { readGraceSeconds } from './pod-restart.ts';
 import * as scripts from './renewal-scripts.ts';
 import { starting } from './analysis/steps.ts';
 
@@ -91,7 +92,8 @@ function byHand(planes: readonly Machine[], kubelets: readonly Machine[], signer
 	const waitForApi = `for i in $(seq 60); do (${scripts.apiIsReady}) 2>/dev/null && exit; sleep 3; done; exit 1`;
 	for (const host of planes) {
 		const text = t('Restart the control plane of this node. Continue only after the last command prints "ok".');
-		steps.push(run(host, text, script(scripts.restartPods), script(waitForApi)));
+		const seconds = readGraceSeconds(host.state.files.map(file => file.text));
+		steps.push(run(host, text, script(scripts.restartControlPlane, String(seconds)), script(waitForApi)));
 	}
 	for (const host of planes) {
 		steps.push(run(host, t('Verify the dates that are served.'), script(scripts.verifyServed)));

@@ -32,6 +32,7 @@ export function surveyedNode(name: string, changes: Partial<SurveyedNode> = {}):
 		createdAt: undefined,
 		urls: [],
 		usersOfAdmin: [],
+		graceSeconds: 30,
 		...changes,
 	};
 }

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand, shellCommandOf } from '../../base/shell/shell-command.ts';
 import { kubeconfigAdvice } from '../../host/renewal.ts';
+import { failingGraceSeconds, processes } from '../../host/pod-restart.ts';
 import * as scripts from '../../host/renewal-scripts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { planId } from '../maintenance/parts.ts';
@@ -164,7 +165,7 @@ function restart(node: SurveyedNode): Step {
 	const { name } = node.host;
 	const areRunning = condition(
 		node,
-		sh(`${scripts.processes}
+		sh(`${processes}
 for c in kube-apiserver kube-controller-manager kube-scheduler; do
 	[ ! -e /etc/kubernetes/manifests/$c.yaml ] || [ -n "$(pids "$(printf %.15s $c)")" ] || { echo $c; exit 1; }
 done`),
@@ -177,8 +178,15 @@ done`),
 		t('The API server is ready and accepts the new admin.conf.'),
 		t('The API server on {0} is not ready. If etcd has no quorum, renew the other control-plane nodes now.', name),
 	);
+	const seconds = node.isReady ? node.graceSeconds : failingGraceSeconds;
 	return {
-		...stepOn(node, 'restart', t('Restart the control plane on {0}', name), sh(scripts.restartPods)),
+		...stepOn(
+			node,
+			'restart',
+			t('Restart the control plane on {0}', name),
+			sh(scripts.restartControlPlane, String(seconds)),
+		),
+		timeoutMs: startMs + seconds * 1000,
 		postcheck: allOf(isReady, areRunning),
 		ifStuck: {
 			afterMs: 30_000,

@@ -1,4 +1,5 @@
 import type { HostFacts } from '../../host/host-facts.ts';
+import { readGraceSeconds } from '../../host/pod-restart.ts';
 import { kubeletCertificate } from '../../host/renewal-scripts.ts';
 import { foundAt } from '../../host/state/answers.ts';
 import { staticPodsOf } from '../../host/state/components.ts';
@@ -35,6 +36,8 @@ interface Survey {
 	readonly urls: readonly string[];
 	/** The manifests that name admin.conf. */
 	readonly usersOfAdmin: readonly string[];
+	/** How long its static pods may take to shut down. */
+	readonly graceSeconds: number;
 }
 
 const pki = '/etc/kubernetes/pki';
@@ -68,6 +71,7 @@ export function readSurvey(
 		createdAt: facts.get('ready')?.trim() || undefined,
 		urls: isPlane ? urlsOf(facts, kubeconfig('admin')?.server) : [],
 		usersOfAdmin: manifests.filter(({ text }) => text.includes('admin.conf')).map(({ subject }) => subject),
+		graceSeconds: readGraceSeconds(manifests.map(({ text }) => text)),
 	};
 }
 

@@ -1,3 +1,4 @@
+import { endAll, processes } from '../../host/pod-restart.ts';
 import { sh, type HostScript } from './host-script.ts';
 import { keptManifests } from './look.ts';
 
@@ -11,17 +12,6 @@ export const refreshKubelet = '! systemctl is-active kubelet >/dev/null 2>&1 || 
 const restart = '! command -v systemctl >/dev/null 2>&1 || systemctl restart kubelet';
 
 export const restartKubelet = sh(restart);
-
-/** Ends the processes that the function `pids` prints, and kills them after the given tenths of a second. */
-export const endAll = `
-end_all() {
-	n=0
-	while ending=$(pids); [ -n "$ending" ] && [ $n -lt $(($1 + 100)) ]; do
-		if [ $n -ge "$1" ]; then kill -s KILL $ending || :; elif [ $n -eq 0 ]; then kill $ending || :; fi 2>/dev/null
-		sleep 0.1
-		n=$((n + 1))
-	done
-}`;
 
 /** Prints the unit that prevents the start of pods. A kubelet that an administrator stopped is fine: the plan starts it. */
 export const canStartPods = sh(`
@@ -42,20 +32,13 @@ done
 /** The same folder for all plans, so that a later plan starts what an abandoned one stopped. */
 export const stoppedManifests = `${keptManifests}/stopped`;
 
-/** Only processes in the network of the host: others belong to clusters that run in pods. */
 const controlPlane = `
 live=$1 stopped=$2
-pids() {
-	for p in /proc/[0-9]*; do
-		{ read -r name <"$p/comm"; } 2>/dev/null || continue
-		case $name in
-			kube-apiserver | kube-controller | kube-scheduler) [ ! "$p/ns/net" -ef /proc/self/ns/net ] || echo "\${p#/proc/}" ;;
-		esac
-	done
-}
+${processes}
+control_plane() { pids kube-apiserver kube-controller kube-scheduler; }
 manifests() { grep -lsE '^[^#]*image"?:.*kube-(apiserver|controller-manager|scheduler)' "$live"/* || :; }`;
 
-/** The processes store nothing, and an API server with open watches would need 60 s to shut down, so they are killed after 1 s. */
+/** All API servers stop for a restore, so no client can move to another one, and they are killed after 1 s. They store nothing. */
 export function stopControlPlane(kubeletFolder: string, refreshesKubelet = false): HostScript {
 	return sh(
 		`
@@ -66,14 +49,14 @@ umask 077
 mkdir -p "$stopped"
 manifests | while read -r f; do mv "$f" "$stopped/"; done
 ${refreshesKubelet ? refreshKubelet : ''}
-end_all 10`,
+end_all 1 control_plane`,
 		kubeletFolder,
 		stoppedManifests,
 	);
 }
 
 export function isControlPlaneStopped(kubeletFolder: string): HostScript {
-	return sh(`${controlPlane}\n[ -z "$(manifests)$(pids)" ]`, kubeletFolder, stoppedManifests);
+	return sh(`${controlPlane}\n[ -z "$(manifests)$(control_plane)" ]`, kubeletFolder, stoppedManifests);
 }
 
 /** Restarts a control plane that runs. A manifest that was written since the stop is not replaced. */
@@ -85,7 +68,7 @@ ${controlPlane}
 ${endAll}
 umask 077
 mkdir -p "$3"
-end_all 10
+end_all 1 control_plane
 for f in "$stopped"/*; do
 	[ -e "$f" ] || continue
 	if [ -e "$live/\${f##*/}" ]; then mv "$f" "$3/"; else mv "$f" "$live/"; fi

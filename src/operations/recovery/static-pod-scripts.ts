@@ -1,8 +1,9 @@
 import { withEtcdFlags } from '../../config/parse/static-pod-flags.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
+import { endAll } from '../../host/pod-restart.ts';
 import { notRunning, ownEtcd } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
-import { endAll, refreshKubelet } from './kubelet-scripts.ts';
+import { refreshKubelet } from './kubelet-scripts.ts';
 import { keptManifests, manifestFolder } from './look.ts';
 import type { StartFlags, Supervised } from './supervised.ts';
 
@@ -92,7 +93,7 @@ for f in "$@"; do
 	[ ! -e "$f" ] && [ ! -L "$f" ] || mv "$f" "$folder/moved/\${f##*/}.moved"
 done
 ${refreshKubelet}
-end_all 50`,
+end_all 5 pids`,
 		path,
 		folder,
 		dataDir,
@@ -189,9 +190,9 @@ touch "$folder/release"
 n=0
 while [ $n -lt 50 ] && ! cmp -s "$folder/plain.yaml" "$live"; do sleep 0.1; n=$((n + 1)); done
 cmp -s "$folder/plain.yaml" "$live" || put "$folder/plain.yaml"
-end_all 50
+end_all 5 pids
 ${refreshKubelet}
-end_all 50`,
+end_all 5 pids`,
 		folder,
 		live,
 		dataDir,

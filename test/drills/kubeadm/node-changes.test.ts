@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { restartControlPlane } from '../../../src/host/renewal-scripts.ts';
 import { openChanges, until } from '../../support/node-changes.ts';
 import { Machines } from '../machines.ts';
 import { bootNodes, installCluster } from './cluster.ts';
@@ -95,6 +96,37 @@ describe('A change to a kubeadm node', function () {
 		assert.equal(await cluster.request('/readyz'), 'ok');
 		assert.doesNotMatch(await controlPlane.run('pgrep -ax kube-apiserver'), /audit-policy-file=\S+ca\.crt/);
 	});
+
+	it('lets a working API server serve for its shutdown delay, in an edit, a restart and a renewal', async () => {
+		const withFlag = (flag: string) => (text: string) => text.replace(/^( +- )kube-apiserver\n/m, `$&$1${flag}\n`);
+		const ask = (page: string) => `curl -sk -m 5 https://127.0.0.1:6443/${page}`;
+		const measure = `until ${ask('readyz')} | grep -q 'shutdown failed'; do sleep 0.5; done; begin=$(date +%s)
+			while ${ask('livez')} >/dev/null; do sleep 0.5; done; echo $(($(date +%s) - begin))`;
+		async function assertGraceful(restart: () => Promise<unknown>): Promise<void> {
+			const old = await pidOf(controlPlane, 'kube-apiserver');
+			const [seconds] = await Promise.all([controlPlane.run(measure), restart()]);
+			assert.ok(Number(seconds) >= 17, `It served for ${seconds} s.`);
+			await until(controlPlane, `${ask('readyz')} | grep -x ok`);
+			assert.notEqual(await pidOf(controlPlane, 'kube-apiserver'), old);
+		}
+		const longerGrace = (text: string) => text.replace(/^spec:\n/m, '$&  terminationGracePeriodSeconds: 35\n');
+		const delay = withFlag('--shutdown-delay-duration=20s');
+		await changes.complete(await planEdit(controlPlane, apiServer, text => longerGrace(delay(text))));
+		healthy = await changes.diagnose();
+
+		const edit = await planEdit(controlPlane, apiServer, withFlag('--v=1'));
+		await assertGraceful(() => changes.complete(edit));
+		healthy = await changes.diagnose();
+
+		const change = { kind: 'run-service', host: controlPlane.name, components: ['kube-apiserver'], action: 'restart' };
+		const restart = await changes.plan(healthy, [change]);
+		assert.equal(stepOf(restart, 'change').action.work.services[0].graceSeconds, 35);
+		await assertGraceful(() => changes.complete(restart));
+
+		await assertGraceful(() => controlPlane.run('sh -s 35', restartControlPlane));
+		await until(controlPlane, 'curl -fsk https://127.0.0.1:10257/healthz https://127.0.0.1:10259/healthz');
+		healthy = await changes.diagnose();
+	}).timeout(600_000);
 
 	it('is put back if the kubelet no longer finds the static pods', async () => {
 		await assertPutBack(controlPlane, kubeletConfig, withOtherFolder);

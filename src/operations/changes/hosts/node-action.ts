@@ -30,6 +30,10 @@ const service = v.object({
 	unit: v.exactOptional(text),
 	/** The name of a static pod, with that of its node. */
 	pod: v.exactOptional(text),
+	/** Of a pod: how long it may take to shut down. */
+	graceSeconds: v.exactOptional(number),
+	/** Of a pod: its manifest stays as it is, so the kubelet does not stop it. */
+	keepsManifest: v.exactOptional(flag),
 	action: v.picklist(['restart', 'start', 'none']),
 	back: v.picklist(['restart', 'restart-if-down', 'stop', 'none']),
 	/** It worked before, so a failed start fails the plan. */

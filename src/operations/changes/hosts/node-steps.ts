@@ -1,8 +1,10 @@
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
+import { defaultGraceSeconds } from '../../../host/pod-restart.ts';
 import type { PutBack, Step } from '../../plan.ts';
 import type { Trial } from '../request.ts';
 import { backupFolder, savedFilesFolder, type NewText, type NodeService, type NodeWork } from './node-action.ts';
+import { longestShutdownMs } from './restart-script.ts';
 import { startLimitMs } from './start-progress.ts';
 
 /** The work of a plan on one host. `host` is its name in the plan. */
@@ -50,7 +52,7 @@ function changeStep(hostWork: HostWork): Step {
 		...(votes && { precheck: votes }),
 		putBack: putBackOf(hostWork),
 		canRepeat: true,
-		timeoutMs: scriptMs,
+		timeoutMs: scriptMs + longestShutdownMs(services),
 	};
 }
 
@@ -93,7 +95,7 @@ function putBackOf({ host, work }: HostWork): PutBack {
 			...services.flatMap(service => restartCommands(service, service.back)),
 		]),
 		...(votes && interruptsOnWayBack(work) && { precheck: votes }),
-		timeoutMs: scriptMs + awaitMs,
+		timeoutMs: scriptMs + awaitMs + longestShutdownMs(services),
 	};
 }
 
@@ -101,12 +103,17 @@ export function interruptsOnWayBack({ files, services }: NodeWork): boolean {
 	return files.length > 0 || services.some(({ back }) => back !== 'none');
 }
 
-function restartCommands({ unit, component }: NodeService, verb: NodeService['action' | 'back']): string[] {
+function restartCommands(
+	{ unit, component, graceSeconds = defaultGraceSeconds }: NodeService,
+	verb: NodeService['action' | 'back'],
+): string[] {
 	if (verb === 'none' || verb === 'restart-if-down') {
 		return [];
 	}
 	return unit === undefined
-		? [`# ${t('If {0} has no new process after 20 s, restart the kubelet and end the old process.', component)}`]
+		? [
+				`# ${t('If {0} has no new process after {1} s, restart the kubelet and end the old process.', component, graceSeconds + 20)}`,
+			]
 		: ['systemctl daemon-reload', shellCommand(['systemctl', '--no-block', verb, unit])];
 }
 
@@ -117,7 +124,7 @@ function awaitStep({ host, work }: HostWork): Step {
 		action: { kind: 'node', operation: 'await', host, work },
 		command: '',
 		canRepeat: true,
-		timeoutMs: awaitMs,
+		timeoutMs: awaitMs + longestShutdownMs(work.services),
 	};
 }
 

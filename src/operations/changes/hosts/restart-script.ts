@@ -1,12 +1,14 @@
 import { shellCommand } from '../../../base/shell/shell-command.ts';
 import { leaderScript } from '../../../host/leader.ts';
-import { processes } from '../../../host/renewal-scripts.ts';
+import { defaultGraceSeconds, failingGraceSeconds, processes, restartPods } from '../../../host/pod-restart.ts';
 import { refreshKubelet } from '../../recovery/kubelet-scripts.ts';
 import type { NodeService, NodeWork } from './node-action.ts';
 
+const liveMembersFunction = `live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ]' /proc/$p/status && echo $p; done; }`;
+
 /** Defines `live_members`, which prints the processes that contain a member of etcd, unless they are stopped by a signal. */
 export const liveMembers = `${processes}
-live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ]' /proc/$p/status && echo $p; done; }`;
+${liveMembersFunction}`;
 
 /**
  * Each restart returns once the old process has ended. `--no-block`, because etcd is not ready before there is a quorum.
@@ -15,13 +17,17 @@ live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ
  * never reached an API server neither stops a changed pod nor starts the new one, and a failed pod waits up to 5 minutes. A
  * restart of the kubelet ends both. No process is ended unless a kubelet runs that starts it again.
  *
+ * `restart_pod POD WAIT GRACE PIDS LOGS` leaves the old processes to the kubelet for WAIT seconds, because a signal of ours would
+ * be their second one. WAIT is `failing` for a pod that did not work.
+ *
  * An API server without its etcd lets requests hang, and the kubelet waits for some before it starts a pod: for over a minute,
  * and for two after its own restart. So `end_api_server` ends one that waits for this etcd, and the requests are refused at once.
  */
-const library = `${liveMembers}
+const library = `${restartPods}
+${liveMembersFunction}
 await() { left=$(($1 * 2)); shift; until "$@"; do [ $left -gt 0 ] || return 1; left=$((left - 1)); sleep 0.5; done; }
 main_pid() { systemctl show -p MainPID "$1" 2>/dev/null | sed -n 's/^MainPID=\\([1-9].*\\)/\\1/p'; }
-have_ended() { for p in $old; do ! grep -qs '^State:.[^Z]' /proc/$p/status || return 1; done; }
+have_ended() { [ -z "$(alive $old)" ]; }
 run_unit() {
 	systemctl daemon-reload || return
 	systemctl reset-failed "$2" 2>/dev/null
@@ -44,25 +50,21 @@ refresh() {
 	refreshed=yes
 	${refreshKubelet}
 }
-end_old() {
-	! have_ended && await 5 has_kubelet || return 0
-	kill $old 2>/dev/null; kill -s CONT $old 2>/dev/null
-	await 10 have_ended || { kill -s KILL $old 2>/dev/null; await 10 have_ended || :; }
-}
+end_old() { have_ended || restart_pods "$1" $old || :; }
 end_api_server() {
 	[ "$1" = "$etcd_of_api_server" ] && has_kubelet || return
 	hanging=$(pids kube-apiserver)
 	[ -n "$hanging" ] && kill -s KILL $hanging 2>/dev/null
 }
 restart_pod() {
-	logs=$(pod_logs "$1") old=$(pod_pids "$1")
+	old=$4 logs=$5
 	if [ -z "$old" ] || [ "$2" = failing ]; then
 		end_api_server "$1"
 		refresh || return
 		old=$(pod_pids "$1")
-		end_old
+		end_old ${failingGraceSeconds}
 	else
-		await "$notice_seconds" have_ended || end_old
+		await "$2" have_ended || end_old "$3"
 		! await 3 has_new_log "$1" || return 0
 		if end_api_server "$1"; then refresh; else await 12 has_new_log "$1" || refresh; fi
 	fi
@@ -73,25 +75,42 @@ const noticeSeconds = { watched: 5, listed: 25 };
 
 /** Defines `restart_new`, `restart_old` and `is_member_healthy`. */
 export function restartFunctions(work: NodeWork): string {
-	const { services, mayRestartKubelet, hasLinks, etcdOfApiServer = '' } = work;
+	const { services, mayRestartKubelet, etcdOfApiServer = '' } = work;
+	// The kubelet replaces one pod while the script waits for another, so all are looked at first.
+	const look = services.flatMap(({ pod }, index) =>
+		pod === undefined
+			? []
+			: `pids${index}=$(pod_pids ${shellCommand([pod])}) logs${index}=$(pod_logs ${shellCommand([pod])}); `,
+	);
 	const chain = (verbOf: (service: NodeService) => Verb): string =>
-		[...services.flatMap(service => commandFor(service, verbOf(service))), ':'].join(' && ');
+		look.join('') + [...services.flatMap(service => commandFor(service, verbOf(service), work)), ':'].join(' && ');
 	return `${library}
-refreshed= may_refresh=${mayRestartKubelet ? 'yes' : ''} notice_seconds=${hasLinks ? noticeSeconds.listed : noticeSeconds.watched}
+refreshed= may_refresh=${mayRestartKubelet ? 'yes' : ''}
 etcd_of_api_server=${shellCommand([etcdOfApiServer])}
 restart_new() { ${chain(({ action }) => action)}; }
 restart_old() { ${chain(({ back }) => back)}; }
 is_member_healthy() { ${healthCheck(work)}; }`;
 }
 
+/** How long the old pods can take to end: the script waits for the kubelet, and then does it in its place. */
+export function longestShutdownMs(services: readonly NodeService[]): number {
+	const pods = services.filter(({ pod, worked }) => pod !== undefined && worked);
+	return pods.reduce((sum, { graceSeconds = defaultGraceSeconds }) => sum + 2 * graceSeconds * 1000, 0);
+}
+
 type Verb = NodeService['action'] | NodeService['back'];
 
-function commandFor({ unit = '', pod, worked }: NodeService, verb: Verb): string[] {
+function commandFor(service: NodeService, verb: Verb, { services, hasLinks }: NodeWork): string[] {
+	const { unit = '', pod, worked, keepsManifest, graceSeconds = defaultGraceSeconds } = service;
 	if (verb === 'none') {
 		return [];
 	}
 	if (pod !== undefined) {
-		return [shellCommand(['restart_pod', pod, worked ? 'working' : 'failing'])];
+		const notice = hasLinks ? noticeSeconds.listed : noticeSeconds.watched;
+		const waitSeconds = keepsManifest ? 0 : notice + graceSeconds;
+		const index = services.indexOf(service);
+		const call = shellCommand(['restart_pod', pod, worked ? String(waitSeconds) : 'failing', String(graceSeconds)]);
+		return [`${call} "$pids${index}" "$logs${index}"`];
 	}
 	const words = {
 		restart: ['run_unit', 'restart', unit],

@@ -3,7 +3,9 @@ import { t } from '../../../base/localize.ts';
 import { findOutdatedFiles } from '../../../host/analysis/changes.ts';
 import { brokenOn, conditionOf, withDependents } from '../../../host/analysis/condition.ts';
 import { agentOf, componentIn, filesOf, isChildOfRke2, type Machine } from '../../../host/analysis/machine.ts';
+import { workOf } from '../../../host/changes/machine-work.ts';
 import { yamlObjectOf } from '../../../host/etcd-setup.ts';
+import { readGraceSeconds } from '../../../host/pod-restart.ts';
 import type { MachineChange } from '../../../model/changes/machine-change.ts';
 import { runtimes } from '../../../model/dependencies/programs.ts';
 import type { HostComponent, HostState } from '../../../model/host.ts';
@@ -99,9 +101,31 @@ export function works(one: HostComponent, state: HostState): boolean {
 	return conditionOf(one, state) === 'works';
 }
 
-function serviceOf(one: HostComponent, { machine: { state }, edits, others }: HostChanges): NodeService {
+function describePod(
+	one: HostComponent,
+	{ machine: { state }, edits, others }: HostChanges,
+): Pick<NodeService, 'pod' | 'graceSeconds' | 'keepsManifest'> {
+	const ownEdits = edits.filter(({ path }) => one.manifests.includes(path));
+	const isRewritten = others.some(change => workOf(change).files.some(path => one.manifests.includes(path)));
+	const texts = [
+		...filesOf(one, state).map(({ text }) => text),
+		...ownEdits.flatMap(({ before, after }) => [before, after]),
+	];
+	return {
+		pod: `${one.component}-${nodeNameOf(state)}`,
+		graceSeconds: readGraceSeconds(texts),
+		keepsManifest: ownEdits.length === 0 && !isRewritten,
+	};
+}
+
+function serviceOf(one: HostComponent, changes: HostChanges): NodeService {
+	const {
+		machine: { state },
+		edits,
+		others,
+	} = changes;
 	const { component, unit, supervisor } = one;
-	const place = supervisor === 'service' ? { unit: unit?.name ?? '' } : { pod: `${component}-${nodeNameOf(state)}` };
+	const place = supervisor === 'service' ? { unit: unit?.name ?? '' } : describePod(one, changes);
 	const base = { component, ...place, worked: works(one, state) };
 	const runs = others.flatMap(change => (change.kind === 'run-service' ? change.action : []));
 	const onlyRuns = edits.length === 0 && runs.length === others.length;

@@ -5,6 +5,7 @@ import { explainLastRun, explainRun, finalError } from '../../../host/analysis/l
 import { componentIn } from '../../../host/analysis/machine.ts';
 import type { HostComponent, HostProcess, HostState } from '../../../model/host.ts';
 import type { NodeService } from './node-action.ts';
+import { longestShutdownMs } from './restart-script.ts';
 
 /** `unsure`: more waiting shows nothing, so the diagnosis must judge. */
 export type Progress = 'works' | 'starting' | 'unsure' | 'exited' | 'late';
@@ -46,7 +47,8 @@ export function judgeStart(service: NodeService, view: StartView): Progress {
 	}
 	const waitedMs = state.now - since;
 	if (service.worked) {
-		return waitedMs > (process ? startLimitMs : launchMs) ? 'late' : 'starting';
+		const limitMs = longestShutdownMs([service]) + (process ? startLimitMs : launchMs);
+		return waitedMs > limitMs ? 'late' : 'starting';
 	}
 	const isBlocked = one && needsOf(one, state).some(need => ['down', 'failing'].includes(conditionOf(need, state)));
 	return waitedMs > (isBlocked ? 2 * steadyMs : retryMs) ? 'unsure' : 'starting';
