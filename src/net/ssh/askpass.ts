@@ -13,6 +13,10 @@ const isWindows = process.platform === 'win32';
 export interface Prompts {
 	readonly env: NodeJS.ProcessEnv;
 	readonly isAnswering: boolean;
+	/** Gives the password only to this process. The `ssh` for a jump host is another one, and inherits the environment. */
+	restrictTo(pid: number | undefined): void;
+	/** Whether another process has asked for a password. */
+	hasRefused(): boolean;
 	forget(): Promise<void>;
 }
 
@@ -23,11 +27,31 @@ export interface Prompts {
  */
 export async function answerPrompts(secrets: HostSecrets | undefined, parent = tmpdir()): Promise<Prompts> {
 	if (secrets?.password === undefined && secrets?.passphrase === undefined) {
-		return { env: {}, isAnswering: false, forget: async () => undefined };
+		return {
+			env: {},
+			isAnswering: false,
+			restrictTo: () => undefined,
+			hasRefused: () => false,
+			forget: async () => undefined,
+		};
 	}
 	await mkdir(parent, { recursive: true, mode: 0o700 });
 	const token = randomUUID();
-	const server = createServer({ allowHalfOpen: true }, socket => answer(socket, token, secrets)).unref();
+	let mayAsk = (_pid: number): boolean => true;
+	let hasRefused = false;
+	const choose = (pid: number, prompt: string): string | undefined => {
+		// A passphrase opens a key on this machine. The prompt of a server starts with its name, so it cannot pass for this one.
+		if (prompt.startsWith('Enter passphrase for ')) {
+			return secrets.passphrase;
+		}
+		// Other prompts, such as for a host key, get no answer.
+		if (!/password/i.test(prompt)) {
+			return undefined;
+		}
+		hasRefused ||= !mayAsk(pid);
+		return mayAsk(pid) ? secrets.password : undefined;
+	};
+	const server = createServer({ allowHalfOpen: true }, socket => answer(socket, token, choose)).unref();
 	await once(server.listen(0, '127.0.0.1'), 'listening');
 	// The type of an address for a server that listens on a port.
 	const { port } = server.address() as AddressInfo;
@@ -40,6 +64,10 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 	return {
 		env: { ...variablesFor(script), SSH_ASKPASS_REQUIRE: 'force', DISPLAY: process.env['DISPLAY'] ?? ':0' },
 		isAnswering: true,
+		restrictTo(own) {
+			mayAsk = pid => pid === own;
+		},
+		hasRefused: () => hasRefused,
 		async forget() {
 			server.close();
 			await rm(folder, { recursive: true, force: true });
@@ -47,27 +75,28 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 	};
 }
 
-/** The token excludes other users of this machine. Other prompts, such as for a host key, get no answer. */
-function answer(socket: Socket, token: string, { password, passphrase }: HostSecrets): void {
+/** The token excludes other users of this machine. */
+function answer(socket: Socket, token: string, choose: (pid: number, prompt: string) => string | undefined): void {
 	let question = '';
 	socket.setTimeout(10_000, () => socket.destroy());
 	// `ssh` exited during the prompt.
 	socket.on('error', () => socket.destroy());
 	socket.on('data', data => (question = `${question}${String(data)}`.slice(0, 10_000)));
 	socket.on('end', () => {
-		const secret = /passphrase/i.test(question) ? passphrase : /password/i.test(question) ? password : undefined;
-		socket.end(question.startsWith(`${token} `) ? (secret ?? '') : '');
+		const [, given, pid, prompt = ''] = /^(\S+) (\d+) (.*)$/s.exec(question) ?? [];
+		socket.end(given === token ? (choose(Number(pid), prompt) ?? '') : '');
 	});
 }
 
 /**
  * Gets the answer to a prompt from the process that started `ssh`, and prints it. Runs in a separate process, from its
- * source text. The token is in the environment, because other users can read arguments.
+ * source text. The token is in the environment, because other users can read arguments. After it comes the
+ * ID of the `ssh` that asks.
  */
 export function askForAnswer(prompt: string | undefined, load: typeof process.getBuiltinModule): void {
-	const [port, token] = (process.env['QUORUM_ASKPASS'] ?? '').split(' ');
+	const [port, token, pid] = (process.env['QUORUM_ASKPASS'] ?? '').split(' ');
 	const net = load('node:net');
-	const socket = net.connect(Number(port), '127.0.0.1', () => socket.end(`${token} ${prompt}`));
+	const socket = net.connect(Number(port), '127.0.0.1', () => socket.end(`${token} ${pid} ${prompt}`));
 	let answer = '';
 	socket.on('data', data => (answer += String(data)));
 	socket.on('error', () => process.exit(1));
@@ -79,7 +108,7 @@ const asking = `(${askForAnswer.toString()})(process.argv[1], require)`;
 /** In VS Code, `process.execPath` is Electron, which needs `ELECTRON_RUN_AS_NODE` to run as Node.js. */
 function scriptFor(port: number, token: string): string {
 	const command = shellCommand([process.execPath, '-e', asking]);
-	return `#!/bin/sh\nQUORUM_ASKPASS='${port} ${token}' ELECTRON_RUN_AS_NODE=1 exec ${command} -- "$1"\n`;
+	return `#!/bin/sh\nQUORUM_ASKPASS='${port} ${token}'" $PPID" ELECTRON_RUN_AS_NODE=1 exec ${command} -- "$1"\n`;
 }
 
 /**
@@ -95,7 +124,7 @@ function variablesFor(script: string): NodeJS.ProcessEnv {
 /** Node.js has turned the prompt into the path of a program. The script must end the process before that is loaded. */
 function preloadFor(port: number, token: string): string {
 	return `const prompt = require('node:path').relative('.', process.argv[1] ?? '.');
-const env = { ...process.env, NODE_OPTIONS: '', QUORUM_ASKPASS: '${port} ${token}' };
+const env = { ...process.env, NODE_OPTIONS: '', QUORUM_ASKPASS: '${port} ${token} ' + process.ppid };
 const args = ['-e', ${JSON.stringify(asking)}, '--', prompt];
 const { status, stdout } = require('node:child_process').spawnSync(process.execPath, args, { env, windowsHide: true });
 require('node:fs').writeSync(1, stdout ?? '');

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Readable } from 'node:stream';
-import { answerPrompts } from './askpass.ts';
+import { answerPrompts, type Prompts } from './askpass.ts';
 import { Channel, maxText } from './channel.ts';
 import { openLine, sessionCommand, sessionScript } from './session-script.ts';
 import type { HostSecrets, SshHost } from './ssh-host.ts';
@@ -100,7 +100,7 @@ export class HostSession {
 			const host = { ...this.host, sudo: false };
 			this.#child = await startOnHost(host, sessionCommand, { signal: this.#closing.signal }, prompts);
 			this.#child.stdin.write(sessionScript(this.#id));
-			await this.#follow(this.#child);
+			await this.#follow(this.#child, prompts);
 		} catch (error) {
 			throw inWords(error, this.host);
 		} finally {
@@ -110,7 +110,7 @@ export class HostSession {
 	}
 
 	/** Hands each line to its channel. Resolves when the shell is ready. */
-	#follow(child: SshProcess): Promise<void> {
+	#follow(child: SshProcess, prompts: Prompts): Promise<void> {
 		const format = new RegExp(`${this.#id} (\\d+) (\\w+) (.*)$`, 's');
 		let [rest, greeting, stderr] = ['', '', ''];
 		return new Promise((resolve, reject) => {
@@ -122,7 +122,7 @@ export class HostSession {
 				[child.stdin, child.stdout, child.stderr].forEach(stream => stream.destroy());
 			};
 			child.on('error', end);
-			child.once('close', exit => end(loginFailure(this.host, exit, `${greeting}\n${rest}`, stderr)));
+			child.once('close', exit => end(loginFailure(this.host, exit, `${greeting}\n${rest}`, stderr, prompts)));
 			child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = `${stderr}${text}`.slice(-maxText)));
 			child.stdout.setEncoding('utf8').on('data', (text: string) => {
 				const lines = `${rest}${text}`.split('\n');

@@ -10,6 +10,7 @@ import { startProgram } from '../../base/node/start-program.ts';
 import { answerPrompts, type Prompts } from './askpass.ts';
 import { commandLine, framed, loginCommand } from './frame.ts';
 import { sshArguments } from './ssh-options.ts';
+import { isDirect, readSshSettings } from './ssh-settings.ts';
 
 export interface Ran {
 	readonly code: number;
@@ -70,7 +71,7 @@ export async function runOnHost(host: SshHost, argv: readonly string[], run: Ssh
 		if (frame.stdout.hasBegun) {
 			throw connectionLost(host, stderr);
 		}
-		throw loginFailure(host, exit, frame.stdout.before, frame.stderr.before);
+		throw loginFailure(host, exit, frame.stdout.before, frame.stderr.before, prompts);
 	} catch (error) {
 		throw inWords(error, host);
 	} finally {
@@ -86,11 +87,16 @@ export async function startOnHost(
 	prompts: Prompts,
 ): Promise<SshProcess> {
 	const options = await sshArguments(host, prompts.isAnswering, sharing, signal);
+	// `ssh` can be a script that starts the real one, so the process ID counts only where it is needed.
+	const mayJump = prompts.isAnswering && !isDirect(await readSshSettings(host, signal));
 	const child = startProgram('ssh', [...options, loginCommand], {
 		env: { ...process.env, ...prompts.env },
 		stdio: ['pipe', 'pipe', 'pipe'],
 		signal,
 	});
+	if (mayJump) {
+		prompts.restrictTo(child.pid);
+	}
 	// If ssh does not read its input, its exit tells why.
 	child.stdin.on('error', () => child.stdin.destroy());
 	child.stdin.write(commandLine(commandOf(host, argv)));
@@ -163,8 +169,25 @@ export function connectionLost({ name }: SshHost, stderr: string): ExpectedError
 }
 
 /** Why `ssh` ended before its command began. `exit` is null after a signal. */
-export function loginFailure(host: SshHost, exit: number | null, stdout: string, stderr: string): ExpectedError {
-	return (exit ?? sshFailed) === sshFailed ? sshFailure(host, stderr) : notRun(host, stdout, stderr);
+export function loginFailure(
+	host: SshHost,
+	exit: number | null,
+	stdout: string,
+	stderr: string,
+	prompts: Prompts,
+): ExpectedError {
+	if ((exit ?? sshFailed) !== sshFailed) {
+		return notRun(host, stdout, stderr);
+	}
+	if (prompts.hasRefused()) {
+		return new ExpectedError(
+			t(
+				'{0}: a jump host asked for a password, and Quorum gives the password only to its own host. Use a key for the jump host, or set ControlMaster for it and log in there first.',
+				host.name,
+			),
+		);
+	}
+	return sshFailure(host, stderr);
 }
 
 /** The login succeeded, but sudo refused, or the account runs no commands. */

@@ -19,7 +19,12 @@ describe('answerPrompts', () => {
 			assert.ok(script.startsWith(folder), 'The temporary folder can be mounted with noexec.');
 			assert.equal(await ask("root@10.0.0.1's password: "), "pass'w ö\n");
 			assert.equal(await ask("Enter passphrase for key '/root/.ssh/id': "), 'phrase\n');
+			await assert.rejects(ask("(ops@jump) Enter passphrase for key '/root/.ssh/id': "), { code: 1 });
 			await assert.rejects(ask('Are you sure you want to continue connecting (yes/no)?'), { code: 1 });
+			prompts.restrictTo(process.pid);
+			assert.equal(await ask('(root@10.0.0.1) Password: '), "pass'w ö\n");
+			const ofChild = run('sh', ['-c', '"$0" "(root@10.0.0.1) Password: " || exit', script]);
+			await assert.rejects(ofChild, { code: 1 });
 			const content = readFileSync(script, 'utf8');
 			assert.doesNotMatch(content, /pass'w|phrase/);
 			const [, port, token = ''] = /^QUORUM_ASKPASS='(\d+) (\S+)'/m.exec(content) ?? [];
