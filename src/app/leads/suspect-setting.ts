@@ -4,6 +4,7 @@ import type { ExplainedCause } from '../../engine/explain.ts';
 import type { Suspect } from '../../engine/suspects.ts';
 import { listInterruptedAt } from '../../etcd/analysis/votes.ts';
 import { fitsTopic } from '../../host/changes/propose/error-signs.ts';
+import { turnsProtectionOff } from '../../host/changes/propose/protections.ts';
 import { findChanges } from '../../model/changes/find-changes.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
@@ -76,7 +77,10 @@ function canCopyFromPeers({ sheet, key, own, expected, peers }: Difference): boo
 	const hasOtherAddress = usual.includes(ownAlias)
 		? own !== undefined && !neutralize(own.value, sheet).includes(ownAlias)
 		: isOfNode && peers.some(peer => neutralize(usual, peer).includes(ownAlias));
+	// A probe protects nothing.
+	const isLessSafe = expected !== undefined && !key.includes('Probe') && turnsProtectionOff(key, own?.value, usual);
 	return (
+		!isLessSafe &&
 		!hasOtherAddress &&
 		!isVolumeOfData &&
 		!key.endsWith(' mode') &&

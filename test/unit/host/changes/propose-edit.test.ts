@@ -198,7 +198,7 @@ describe('The steps of a recorded fault', function () {
 
 	it('name the flags that an https URL lacks', async () => {
 		const [first] = await stepsOf('etcd-3-021');
-		assert.deepEqual(first.text.match(/--[\w-]+/g), ['--listen-peer-urls', '--peer-cert-file', '--peer-key-file']);
+		assert.deepEqual(first.text.match(/--[\w-]+/g), ['--peer-cert-file', '--peer-key-file']);
 	});
 
 	it('have the words of their edit', async () => {
