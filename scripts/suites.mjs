@@ -40,7 +40,7 @@ const safetyFiles = inServers([
 	...['safe-recovery-api-server', 'safe-recovery-damaged', 'safe-recovery-histories', 'safe-recovery-unread'],
 	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
 ]);
-const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix', 'put-back']);
+const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix', 'put-back', 'other-cluster']);
 const layoutFiles = ['test/e2e/layout.test.ts'];
 const walkFiles = ['test/e2e/walk.test.ts'];
 

@@ -55,6 +55,19 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 		assert.equal(countJournals(), 0);
 	});
 
+	it('names the unit of each member that was stopped soon after its start', async () => {
+		await Promise.all(cluster.hosts.map(host => host.run('systemctl stop etcd')));
+		const { output } = await type(`quorum diagnose ${access} --window 1s --format json`);
+		await Promise.all(cluster.hosts.map(cluster.start));
+		await awaitHealth();
+		const { causes } = JSON.parse(output.slice(output.indexOf('{'), output.lastIndexOf('}') + 1));
+		assert.deepEqual(
+			causes.map(({ cause }) => cause),
+			['host/service-stopped'],
+		);
+		assert.doesNotMatch(output, /SystemdCgroup/);
+	});
+
 	it('guesses no cluster', async () => {
 		await expect('quorum fix --dry-run', 2, /Name the cluster to fix/);
 	});
