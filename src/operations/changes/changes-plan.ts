@@ -52,12 +52,11 @@ function findGuessedFault({ signs, putBack }: Guess, run: Pick<Run, 'report'>): 
 	return { cause: '', because: because.replace(/[.。]$/, ''), changes, signs: own };
 }
 
-function describeGuess({ entry, putBack: { warning } }: Guess): string[] {
+function describeGuess({ entry }: Guess): string[] {
 	return [
 		t('{0}.', entry.text),
 		t('This is a guess. That change is not proven to be the cause.'),
 		t('If putting it back does not cure the fault, the plan restores the present state.'),
-		...(warning === undefined ? [] : [t('Warning: {0}', warning)]),
 	];
 }
 
@@ -77,7 +76,9 @@ export function planOfChanges(
 	const fault = cause ? faultOf(cause, known) : guess && findGuessedFault(guess, context.run);
 	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
 	const title = guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes);
-	return planOfTrials({ title, reasons, fault, prepared, createdAt }, context);
+	const plan = planOfTrials({ title, reasons, fault, prepared, createdAt }, context);
+	const warning = guess?.putBack.warning;
+	return warning === undefined ? plan : { ...plan, warnings: [warning, ...(plan.warnings ?? [])] };
 }
 
 export interface TrialsToPlan extends Pick<ChangesToPlan, 'prepared' | 'createdAt'> {

@@ -36,7 +36,7 @@ export function proposeHostPutBack(difference: Difference, { hosts = [] }: Parti
 
 function warnOfToken({ changes, warning }: PutBack): PutBack {
 	const lost = t(
-		'Quorum did not save initial-cluster-token, so the file will lack it. A member with data does not need it.',
+		'Quorum did not save initial-cluster-token, so the file will lack it. etcd reads it only when it creates a cluster. Before you do that, copy it from another member.',
 	);
 	return { changes, warning: warning === undefined ? lost : `${warning} ${lost}` };
 }
