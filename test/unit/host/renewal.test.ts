@@ -16,7 +16,7 @@ function certificate(path: string, pair: HostCertificate['pair'] = 'matches'): H
 function stepsFor(expired: Record<string, string[]>, distribution: HostState['distribution'] = 'kubeadm'): Step[] {
 	const hosts = Object.keys(expired).map(name => {
 		const certificates = [certificate(authority, name === 'worker' ? 'missing' : 'matches')];
-		const state: Partial<HostState> = { hostname: name, now: 0, distribution, certificates, components: [] };
+		const state: Partial<HostState> = { hostname: name, now: 0, distribution, certificates, components: [], files: [] };
 		return { name, destination: `root@${name}`, state: state as HostState };
 	});
 	return renewalSteps(hosts, ({ name }) => (expired[name] ?? []).map(path => certificate(path)));
