@@ -40,7 +40,15 @@ const safetyFiles = inServers([
 	...['safe-recovery-api-server', 'safe-recovery-damaged', 'safe-recovery-histories', 'safe-recovery-unread'],
 	...['false-removal', 'outdated-plans', 'plan-identity', 'undo-keys'],
 ]);
-const changeFiles = inServers(['node-changes', 'machine-changes', 'review-edits', 'fix', 'put-back', 'other-cluster']);
+const changeFiles = inServers([
+	'node-changes',
+	'machine-changes',
+	'review-edits',
+	'guard',
+	'fix',
+	'put-back',
+	'other-cluster',
+]);
 const layoutFiles = ['test/e2e/layout.test.ts'];
 const walkFiles = ['test/e2e/walk.test.ts'];
 
@@ -122,7 +130,7 @@ export const suites = {
 	changes: {
 		size: 'integration',
 		files: [...changeFiles, 'test/drills/history/scenes.test.ts'],
-		needs: { ...allEtcd, namespaces: true, sshd: true, drills: true },
+		needs: { ...allEtcd, namespaces: true, sshd: true, drills: true, strace: true },
 		atOnce: 1,
 		alone: true,
 	},

@@ -12,7 +12,8 @@ export interface Entry {
 export const putFunction = `put() { printf '%s\\t' "$1"; base64 | tr -d '\\n'; echo; }`;
 
 /** What only `exactAnswerScript` can add. */
-export type PlanQuestion = 'member' | 'inode' | 'entries' | 'moved' | 'version' | 'tool' | 'log' | 'api';
+export type PlanQuestion =
+	'member' | 'inode' | 'entries' | 'moved' | 'version' | 'tool' | 'log' | 'api' | 'served' | 'copies';
 
 /** What `stateAnswerScript` can add. */
 export type StateQuestion =

@@ -5,15 +5,15 @@ import { putFunction } from './host-facts.ts';
 import type { EtcdSetup } from './etcd-setup.ts';
 import { hostPathOf } from './paths.ts';
 
-/** Defines `page URL`, which prints the metrics of a member. Takes CA, certificate, and key from the arguments. */
+/** Defines `page URL [PATH]`, which prints a page of a member, by default its metrics. Takes CA, certificate, and key from the arguments. */
 const pageFunction = `
 ca=$1 cert=$2 key=$3
 shift 3
 page() {
 	if command -v curl >/dev/null 2>&1; then
-		curl -q -fsg --noproxy '*' -m 5 \${ca:+--cacert "$ca"} \${cert:+--cert "$cert"} \${key:+--key "$key"} "$1/metrics"
+		curl -q -fsg --noproxy '*' -m 5 \${ca:+--cacert "$ca"} \${cert:+--cert "$cert"} \${key:+--key "$key"} "$1\${2:-/metrics}"
 	else
-		wget -q --no-proxy -T 5 -t 1 -O - \${ca:+--ca-certificate="$ca"} \${cert:+--certificate="$cert"} \${key:+--private-key="$key"} "$1/metrics"
+		wget -q --no-proxy -T 5 -t 1 -O - \${ca:+--ca-certificate="$ca"} \${cert:+--certificate="$cert"} \${key:+--private-key="$key"} "$1\${2:-/metrics}"
 	fi
 }`;
 
@@ -71,6 +71,14 @@ export const membersScript = `${putFunction}${pageFunction}${statusFunction}
 for url in "$@"; do
 	echo "$(page "$url" | grep -E '^etcd_server_(id|has_leader|is_learner)[ {]' | put "metrics $url")" &
 	echo "$(status "$url" | put "status $url")" &
+done
+wait
+`;
+
+/** Prints each URL whose health check passes, which takes a linearizable read. Arguments: as for `leaderScript`. */
+export const readsScript = `${pageFunction}
+for url in "$@"; do
+	page "$url" '/health?exclude=NOSPACE' | grep -q '"health": *"true"' && echo "$url" &
 done
 wait
 `;

@@ -322,6 +322,7 @@ export type CheckId =
 	| 'host/apiserver-authorization-off'
 	| 'host/certificate-expired'
 	| 'host/certificate-unusable'
+	| 'host/change-unconfirmed'
 	| 'host/clock-wrong'
 	| 'host/component-down'
 	| 'host/connections-used-up'

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { flag, number, schemaOf, text, texts, type Infer } from '../base/schema.ts';
 import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
 import { diagnoseActionShape } from './changes/diagnosis-shape.ts';
-import { nodeActionShape, voteConditionShape, type VoteCondition } from './changes/hosts/node-action.ts';
+import { nodeActionShape, guardConditionShape, type GuardCondition } from './changes/hosts/node-action.ts';
 import { objectActionShape, objectConditionShape, type ObjectCondition } from './changes/object-step.ts';
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
@@ -127,7 +127,7 @@ export type Condition =
 	| FileCondition
 	| KubernetesCondition
 	| ObjectCondition
-	| VoteCondition
+	| GuardCondition
 	| AllOf;
 const inner: v.GenericSchema<Condition> = v.lazy(() => conditionShape);
 export const conditionShape = schemaOf<Condition>()(
@@ -138,7 +138,7 @@ export const conditionShape = schemaOf<Condition>()(
 		fileCondition,
 		kubernetesConditionShape,
 		objectConditionShape,
-		voteConditionShape,
+		guardConditionShape,
 		v.object({ kind: v.literal('all'), conditions: v.array(inner) }),
 	]),
 );

@@ -19,7 +19,7 @@ export function conditionInWords(condition: Condition): string {
 		case 'object':
 			return objectConditionInWords(condition);
 		case 'node':
-			return t('the quorum of etcd does not depend on the member on {0}', condition.name);
+			return t('etcd on {0} can start or restart without a loss of quorum or data', condition.name);
 		case 'all':
 			return condition.conditions.map(conditionInWords).join('; ');
 		case 'file':

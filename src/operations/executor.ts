@@ -24,11 +24,19 @@ export interface StepRun {
 /** The action has changed nothing, and would fail at each further attempt: only a new plan can go on. */
 export class PlanOutdated extends ExpectedError {}
 
+/** The action has stopped before it changed anything, so there is nothing to put back. */
+export class NothingChanged extends ExpectedError {}
+
+/** The diagnosis after a change has no result in time. That is no evidence against the change. */
+export class Undecided extends ExpectedError {}
+
 /** Runs actions and checks conditions of one kind. Throws `ExpectedError` on failure. */
 export interface Executor<A, C> {
 	/** Returns a sentence for the journal, if any. */
 	act(action: A, run: StepRun): Promise<string | undefined>;
 	ask(condition: C, run: StepRun): Promise<Seen>;
+	/** Releases what it has held between the steps. */
+	close?(): Promise<void>;
 }
 
 type Kind = Exclude<Condition, AllOf | LogCondition>['kind'];

@@ -44,7 +44,7 @@ function upgrade(fields: StoredFields): StoredFields {
 				plan: {
 					...plan,
 					cluster: withRevision(plan['cluster']),
-					steps: plan['steps'].map(withUndoAsText).map(withoutSecretCommands),
+					steps: plan['steps'].map(withUndoAsText).map(withoutSecretCommands).map(withOwnResult),
 				},
 			}
 		: withRenamed(fields, 'told', 'reported');
@@ -79,4 +79,15 @@ function withoutSecretCommands(step: unknown): unknown {
 		typeof command === 'string' && command.startsWith('etcdctl ') && withoutSecretsInValue(command) !== command;
 	const { undo, ...others } = step;
 	return { ...(hasSecret(undo) ? others : step), ...(hasSecret(step['command']) && { command: '' }) };
+}
+
+/** Up to version 0.5, this followed from the ID or the call of a step. */
+function withOwnResult(step: unknown): unknown {
+	if (!isObject(step) || !v.is(actionShape, step['action'])) {
+		return step;
+	}
+	const { id, action } = step;
+	const isCall = action.kind === 'etcd' && ['snapshot', 'member-add'].includes(action.call.name);
+	const isScript = action.kind === 'ssh' && /^(force|place|download)-/.test(String(id));
+	return isCall || isScript ? { ...step, needsOwnResult: true } : step;
 }

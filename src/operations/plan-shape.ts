@@ -57,6 +57,8 @@ const step = v.object({
 	reliesOn: v.exactOptional(v.array(premise)),
 	/** If this holds, the action is skipped. Checked before every execution. */
 	doneWhen: v.exactOptional(conditionShape),
+	/** `doneWhen` sees only that a file, a member or a database exists, so it counts only after this plan has begun the action. */
+	needsOwnResult: v.exactOptional(flag),
 	/** Must hold before the action; otherwise the plan stops. */
 	precheck: v.exactOptional(conditionShape),
 	/** Must hold after the action; waits until it does. */

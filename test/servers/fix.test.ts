@@ -169,11 +169,13 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 	});
 
 	describe('with a stopped member', () => {
-		it('fixes one cause after the other, from a cluster without quorum', async () => {
+		it('gives a cluster its quorum back, and starts the stopped member only after a question', async () => {
 			await first.run('systemctl stop etcd');
 			await breakKey(third);
-			const output = await expect(fix('--unlock --yes --cluster etcd-1+etcd-2+etcd-3'), 0, /No cause is left/);
-			assert.equal(output.match(/^- Repair etcd on/gm)?.length, 2, output);
+			const output = await expect(fix('--unlock --yes --cluster etcd-1+etcd-2+etcd-3'), 1);
+			assert.deepEqual(output.match(/(?<=^- Repair etcd on )\S+/gm), ['etcd-3'], output);
+			assert.equal(await first.run('systemctl is-active etcd || true'), 'inactive\n');
+			await machines.answerOnce(`XDG_STATE_HOME=${machines.dir} ${findQuorum()} fix ${access} --window 1s --unlock`);
 			await cluster.etcdctl('endpoint health');
 			assert.equal(await cluster.etcdctl('get kept --print-value-only'), 'value\n');
 		});
@@ -181,7 +183,7 @@ describe('quorum fix on hosts with etcd under systemd', function () {
 		it('leaves a member that someone has turned off to a person', async () => {
 			const journals = countJournals();
 			await first.run('systemctl disable --now etcd');
-			await expect(unattended(), 1, /No changes were made/, /needs your own approval.*on purpose/);
+			await expect(unattended(), 1, /No changes were made/, /needs your own approval/);
 			assert.equal(countJournals(), journals);
 			assert.equal(await first.run('systemctl is-active etcd || true'), 'inactive\n');
 		});

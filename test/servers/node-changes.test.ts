@@ -37,7 +37,8 @@ describe('A change to a host with etcd under systemd', function () {
 	const act = (plan, action) => {
 		const signal = AbortSignal.timeout(200_000);
 		const run = { deadline: signal, cancelled: signal, timeoutMs: 200_000, tell: () => undefined };
-		return nodeExecutor(plan.hosts, {}, join(changes.folder, 'ssh')).act(action, run);
+		const executor = nodeExecutor(plan, {}, join(changes.folder, 'ssh'));
+		return executor.act(action, run).finally(executor.close);
 	};
 	const stepOf = (plan, kind: string) => plan.steps.find(({ id }) => id.startsWith(`${kind}-`));
 

@@ -3,27 +3,34 @@ import { setTimeout } from 'node:timers/promises';
 import { replay } from '../../src/app/runs/replay.ts';
 import { shellCommand } from '../../src/base/shell/shell-command.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
-import { findStartObstacle } from '../../src/operations/changes/start-obstacle.ts';
+import { StartRefused } from '../../src/operations/guard/member-start.ts';
 import { reviewEdits } from '../../src/operations/run/changes/review-edits.ts';
 import { startEtcdLab } from '../drills/etcd/lab.ts';
 import { unitPath } from '../drills/etcd/shape.ts';
 import { Random } from '../drills/random.ts';
+import { openChanges } from '../support/node-changes.ts';
 
 describe('The review of an edit on a host with etcd', function () {
 	this.timeout(180_000);
 	const variables = '/etc/default/etcd';
-	let lab, host, run;
+	let lab, host, run, changes;
 
 	before(async () => {
 		const shape = { size: 3, version: '3.6', style: 'variables', hasTls: false, hasPasswords: false, hasNames: false };
 		lab = await startEtcdLab(new Random('review'), shape);
 		[, host] = lab.hosts;
+		changes = await openChanges(lab.machines);
 		await diagnose();
 	});
 	after(() => lab?.close());
 
 	async function diagnose() {
 		run = replay((await lab.collect([host.name])).ssh.recording, { settings: defaultSettings, only: [] });
+	}
+
+	async function planStart() {
+		const start = { kind: 'run-service', host: host.name, components: ['etcd'], action: 'start' };
+		return changes.plan(await changes.diagnose(), [start]);
 	}
 
 	async function review(path, change) {
@@ -38,9 +45,12 @@ describe('The review of an edit on a host with etcd', function () {
 	}
 
 	it('allows a larger quota, and names the old one for the way back', async () => {
-		const { setup, formerQuotaBytes } = await review(variables, text => `${text}ETCD_QUOTA_BACKEND_BYTES=4294967296\n`);
+		const { onlyRaisesQuota, formerQuotaBytes } = await review(
+			variables,
+			text => `${text}ETCD_QUOTA_BACKEND_BYTES=4294967296\n`,
+		);
 		assert.equal(formerQuotaBytes, 2 ** 31);
-		assert.equal(findStartObstacle(host.name, run, setup), undefined);
+		assert.equal(onlyRaisesQuota, true);
 	});
 
 	for (const [what, path, change, reason] of [
@@ -67,9 +77,11 @@ describe('The review of an edit on a host with etcd', function () {
 	it('allows the way back to the data, and a start only with it', async () => {
 		await host.run(`systemctl stop etcd; sed -i s,/var/lib/etcd,/var/lib/ectd, ${variables}`);
 		await diagnose();
-		assert.match(findStartObstacle(host.name, run) ?? '', /no data/);
-		const { setup } = await review(variables, text => text.replace('ectd', 'etcd'));
-		assert.equal(findStartObstacle(host.name, run, setup), undefined);
+		await assert.rejects(planStart(), StartRefused);
+		const present = await changes.diagnose();
+		const edit = await changes.edit(present, host, variables, text => text.replace('ectd', 'etcd'));
+		const { steps, losses } = await changes.plan(present, [edit]);
+		assert.deepEqual([steps.some(({ putBack }) => putBack), losses.length], [false, 1]);
 		await assert.rejects(
 			review(variables, text => text.replace('ectd', 'other')),
 			/data directory/,
@@ -80,7 +92,6 @@ describe('The review of an edit on a host with etcd', function () {
 		await host.run(`sed -i s,/var/lib/ectd,/var/lib/etcd, ${variables}`);
 		await (await lab.listTargets()).find(({ name }) => name === 'member').changes.removed(host);
 		await setTimeout(1000);
-		await diagnose();
-		assert.match(findStartObstacle(host.name, run) ?? '', /does not belong/);
+		await assert.rejects(planStart(), error => error instanceof StartRefused && /does not belong/.test(error.message));
 	});
 });

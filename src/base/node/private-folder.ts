@@ -30,7 +30,7 @@ export class PrivateFolder implements Disposable {
 		inUse.add(this);
 	}
 
-	static create(purpose: 'unpacked' | 'rehearsal'): Promise<PrivateFolder> {
+	static create(purpose: 'unpacked' | 'rehearsal' | 'copies'): Promise<PrivateFolder> {
 		return writing(tmpdir(), async () => {
 			removeLeftovers();
 			return new PrivateFolder(mkdtempSync(join(tmpdir(), `quorum-${purpose}-${machine()}-${process.pid}-`)));
@@ -109,7 +109,7 @@ const dayMs = 24 * 3600 * 1000;
 /** Removes this user's folders of processes that were killed. */
 function removeLeftovers(): void {
 	for (const name of readdirSync(tmpdir())) {
-		const [, host, pid] = /^quorum-(?:unpacked|rehearsal)-([\da-f]{6})-(\d+)-\w{6}$/.exec(name) ?? [];
+		const [, host, pid] = /^quorum-(?:unpacked|rehearsal|copies)-([\da-f]{6})-(\d+)-\w{6}$/.exec(name) ?? [];
 		const path = join(tmpdir(), name);
 		const stats = pid === undefined ? undefined : lstatSync(path, { throwIfNoEntry: false });
 		if (stats?.isDirectory() && stats.uid === (process.getuid?.() ?? stats.uid)) {

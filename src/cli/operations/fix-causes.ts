@@ -22,6 +22,7 @@ import { whyUnreached } from '../exit-code.ts';
 import { notify, print, printLines } from '../print.ts';
 import type { SourceRun } from '../sources.ts';
 import { terminalHost, uninterrupted } from '../terminal.ts';
+import { confirmInterrupted } from './fix-interrupted.ts';
 import { fixCommandOf } from './fix-hint.ts';
 import { planFix, type FixPlan } from './fix-plan.ts';
 import type { FixFlags, FixSource } from './fix-source.ts';
@@ -43,6 +44,10 @@ export async function fixCauses(source: FixSource, flags: FixFlags): Promise<num
 	}
 	const cluster = clusterOfRun(run, source.targetOf(run));
 	await confirmCluster(cluster, flags);
+	const confirmed = await confirmInterrupted(run, source, flags);
+	if (confirmed.length > 0) {
+		run = await source.diagnose();
+	}
 	const attempts: Attempt[] = [];
 	try {
 		for (let next = findNext(run, attempts); next; next = findNext(run, attempts)) {
@@ -58,11 +63,11 @@ export async function fixCauses(source: FixSource, flags: FixFlags): Promise<num
 		}
 	} catch (error) {
 		if (attempts.some(({ end }) => end)) {
-			await printChanged(attempts, flags);
+			await printChanged(attempts, confirmed, flags);
 		}
 		throw error;
 	}
-	await printChanged(attempts, flags);
+	await printChanged(attempts, confirmed, flags);
 	const code = await printLeft(run, attempts);
 	if (attempts.some(({ isCovered }) => isCovered)) {
 		const consent = ['--yes', '--cluster', clusterLabel(cluster)];
@@ -156,7 +161,7 @@ async function runFix(offered: OfferedFix, { plan, runner, close }: FixPlan, fla
 /** After any other end, the state is not the one that the user has approved, or the user wants to stop. */
 function mayGoOn(end: PlanEnd): boolean {
 	if (end.outcome === 'put-back') {
-		return !end.isCancelled && end.failures.length === 0 && !end.stopped.isKeep;
+		return !end.isCancelled && end.failures.length === 0 && !end.stopped.isKeep && !end.isUndecided;
 	}
 	return end.outcome === 'completed' || end.outcome === 'refused';
 }

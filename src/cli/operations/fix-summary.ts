@@ -2,9 +2,12 @@ import { render } from '../../app/render.ts';
 import { t } from '../../base/localize.ts';
 import { isFailing } from '../../engine/first-line.ts';
 import { decideVerdict } from '../../engine/verdict.ts';
+import { machinesOf } from '../../host/analysis/machine.ts';
+import { describeTimers } from '../../host/checks/change-unconfirmed.ts';
 import { describeOffer, listFixes, type OfferedFix } from '../../operations/changes/choose-fix.ts';
-import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
-import { isPlanOfChanges, type Plan } from '../../operations/plan.ts';
+import { describeTrialStop, hasLeftChanges } from '../../operations/changes/trial-stop.ts';
+import { isUndoable } from '../../operations/changes/undo-plan.ts';
+import type { Plan } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { exitOfDiagnosis } from '../exit-code.ts';
 import { notify, print, printLines } from '../print.ts';
@@ -22,30 +25,40 @@ export type Attempt = OfferedFix & {
 	readonly isCovered?: boolean;
 };
 
-export async function printChanged(attempts: readonly Attempt[], flags: FixFlags): Promise<void> {
-	const lines = attempts.flatMap(attempt => {
+/** `confirmed` has a line for each interrupted plan that was ended. */
+export async function printChanged(
+	attempts: readonly Attempt[],
+	confirmed: readonly string[],
+	flags: FixFlags,
+): Promise<void> {
+	const ofAttempts = attempts.flatMap(attempt => {
 		const { plan, end } = attempt;
 		if (!plan || !end || !hasChanged(end)) {
 			return [];
 		}
 		const title = end.outcome === 'completed' ? plan.title : t('{0}: stopped', plan.title);
-		const undo = isPlanOfChanges(plan) ? [`  ${t('To undo, run: {0}', undoCommand(plan.id, flags))}`] : [];
+		const undo = plan.steps.some(isUndoable) ? [`  ${t('To undo, run: {0}', undoCommand(plan.id, flags))}`] : [];
 		return [`- ${title}`, `  ${describeOffer(attempt)}`, ...undo];
 	});
+	const lines = [...confirmed, ...ofAttempts];
 	await printLines(lines.length === 0 ? ['', t('No changes were made.')] : ['', t('Changed:'), ...lines]);
 }
 
 function hasChanged(end: PlanEnd): boolean {
-	return end.outcome === 'put-back' ? end.hasKept || end.failures.length > 0 : end.outcome !== 'refused';
+	return end.outcome === 'put-back' ? hasLeftChanges(end) : end.outcome !== 'refused';
 }
 
-/** Prints the last diagnosis unless all is well. Returns the exit code: 0 only if it has read the cluster and found no cause. */
+/** Prints the last diagnosis unless all is well. Returns the exit code: 0 only if it has read every host, and found no cause and no timer. */
 export async function printLeft(run: SourceRun, attempts: readonly Attempt[]): Promise<number> {
 	const { explained, firstLine } = decideVerdict(run.report, { source: 'live' });
 	const { causes, risks } = explained;
 	const hasErrors = isFailing(firstLine.status) || risks.some(({ severity }) => severity === 'error');
 	const { code, reason } = exitOfDiagnosis(run, true, 'error');
-	if (causes.length === 0 && !hasErrors && code !== 2 && reason === undefined) {
+	const hosts = run.collected.facts.hosts ?? [];
+	const unread = hosts.flatMap(host => ('failure' in host ? `- ${host.failure.message}` : []));
+	const timers = machinesOf(hosts).flatMap(describeTimers);
+	const isKnown = code !== 2 && reason === undefined && unread.length === 0;
+	if (causes.length === 0 && !hasErrors && isKnown && timers.length === 0) {
 		await printLines([t('No cause is left.')]);
 		return 0;
 	}
@@ -64,12 +77,12 @@ export async function printLeft(run: SourceRun, attempts: readonly Attempt[]): P
 				.split('\n')
 				.map(line => `  ${line}`),
 		]);
-	await printLines(['', heading, ...lines, ...guesses, '']);
+	await printLines(['', heading, ...lines, ...timers.map(line => `- ${line}`), ...unread, ...guesses, '']);
 	await print(render(run, 'text', version));
 	if (reason !== undefined) {
 		notify(reason);
 	}
-	return causes.length > 0 || hasErrors ? 1 : 2;
+	return causes.length + timers.length > 0 || hasErrors ? 1 : 2;
 }
 
 function describeAttempt({ end, reason }: Pick<Attempt, 'end' | 'reason'> = {}): string {

@@ -6,6 +6,7 @@ import { actionLines } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { describeTrialStop } from '../../operations/changes/trial-stop.ts';
+import { describeManualUndo, planUndo } from '../../operations/changes/undo-plan.ts';
 import type { Difference } from '../../operations/gate/comparison.ts';
 import { isInterruptedRollout } from '../../operations/journal.ts';
 import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
@@ -98,7 +99,6 @@ async function runPlan(plan: Plan, runner: PlanRunner, flags: OperationFlags): P
 /** Takes back the changes of a plan, by the route that it has stored. */
 export async function undoChanges(flags: ResumeFlags, id: string): Promise<number> {
 	const { journalOf } = await import('../../operations/run/plans.ts');
-	const { planUndo } = await import('../../operations/changes/undo-plan.ts');
 	const plan = planUndo(await journalOf(id), Date.now());
 	return runPlan(plan, await runnerOfChanges(plan, flags), flags);
 }
@@ -223,6 +223,13 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 			notify(t('No changes were made.'));
 			return 2;
 		default:
+			if (plan.undoes !== undefined && end.isOutdated) {
+				notify(
+					t('Stopped at step "{0}": {1}', end.stopped.title, end.reported),
+					...describeManualUndo(plan, end.stopped),
+				);
+				return 1;
+			}
 			notify(
 				t('Stopped at step "{0}": {1}', end.stopped.title, end.reported),
 				end.isOutdated

@@ -40,6 +40,7 @@ export function terminalPlanHost(flags: Pick<OperationFlags, 'yes' | 'cluster' |
 				`${number}/${all} ${step.title}: ${outcomeInWords(outcome)}${reported === undefined ? '' : `. ${reported}`}`,
 			);
 		},
+		askToKeep: async reason => (flags.yes || !process.stdin.isTTY ? undefined : askToKeep(reason, abort.signal)),
 		byHand: async (step, instructions) => {
 			asked = step.id;
 			return isDoneByHand || byHand(step, instructions, abort.signal);
@@ -87,6 +88,17 @@ export function demandCluster({ cluster }: Pick<Plan, 'cluster'>, named: string 
 		throw new ExpectedError(
 			t('This is cluster {0}, not {1}. No changes were made.', clusterLabel(cluster), named === '' ? '""' : named),
 		);
+	}
+}
+
+/** Neither answer is safer than the other, so there is no default. */
+async function askToKeep(reason: string, signal: AbortSignal): Promise<boolean> {
+	notify(reason, t('Check the cluster yourself. The timer on the host is still running.'));
+	for (;;) {
+		const answer = await ask(`${t('Keep the change? Answer n to put it back.')} [y/n] `, signal);
+		if (/^(y|yes|是|n|no|否)$/i.test(answer)) {
+			return /^(y|yes|是)$/i.test(answer);
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ export { default as apiAccessFails } from './api-access-fails.ts';
 export { default as apiserverAuthorizationOff } from './apiserver-authorization-off.ts';
 export { default as certificateExpired } from './certificate-expired.ts';
 export { default as certificateUnusable } from './certificate-unusable.ts';
+export { default as changeUnconfirmed } from './change-unconfirmed.ts';
 export { default as clockWrong } from './clock-wrong.ts';
 export { default as componentDown } from './component-down.ts';
 export { default as connectionsUsedUp } from './connections-used-up.ts';

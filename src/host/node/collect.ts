@@ -7,22 +7,28 @@ import {
 	membersScript,
 	memberStateOf,
 	parseStatusDump,
+	readsScript,
 	tlsFilesOf,
 	type MemberState,
 } from '../leader.ts';
 import { lookOf, type HostLook } from '../look.ts';
+import { linesOf } from '../state/answers.ts';
 import { askHost, forPlan, runScript } from './ask-host.ts';
 import { readHostState } from './read-state.ts';
 import type { HostShell } from './shell.ts';
 
-/** Collects facts about etcd on the host. Read-only. */
-export async function lookAtHost(shell: HostShell, hints: EtcdHints): Promise<HostLook> {
-	const look = await askHost(shell, forPlan, facts => lookOf(facts, hints));
+/** Collects facts about etcd on the host, as if the files at the paths in `texts` had these. Read-only. */
+export async function lookAtHost(
+	shell: HostShell,
+	hints: EtcdHints,
+	texts: ReadonlyMap<string, string> = new Map(),
+): Promise<HostLook> {
+	const look = await askHost(shell, { ...forPlan, texts }, facts => lookOf(facts, hints));
 	if (look.distribution !== 'k3s' && look.distribution !== 'rke2') {
 		return look;
 	}
 	// Their settings have tokens, so they are read like those of a diagnosis.
-	const state = await readHostState(shell, { timeoutMs: forPlan.timeoutMs, isForPlan: true });
+	const state = await readHostState(shell, { timeoutMs: forPlan.timeoutMs, isForPlan: true, texts });
 	return { ...look, state };
 }
 
@@ -32,20 +38,37 @@ export async function probeLeader(shell: HostShell, look: HostLook): Promise<boo
 	return { '0': false, '1': true, learner: 'learner' as const }[value.trim()];
 }
 
-/** Asks members from this host, by URL. A server certificate is not always valid for clients, but a peer certificate is. */
-export async function probeMembers(
+type Certificates = Pick<HostLook, 'flags' | 'mounts'>;
+
+/** A server certificate is not always valid for clients, but a peer certificate is. */
+async function askWithEach(
 	shell: HostShell,
-	look: Pick<HostLook, 'flags' | 'mounts'>,
+	script: string,
+	look: Certificates,
 	urls: readonly string[],
-): Promise<[string, MemberState][]> {
+): Promise<string> {
 	const prefixes = look.flags['peer-cert-file'] ? ['', 'peer-'] : [''];
 	const outputs = await Promise.all(
 		prefixes.map(prefix => {
 			const files = tlsFilesOf(look, ['trusted-ca-file', `${prefix}cert-file`, `${prefix}key-file`]);
-			return runScript(shell, membersScript, [...files, ...urls]);
+			return runScript(shell, script, [...files, ...urls]);
 		}),
 	);
-	const facts = new HostFacts(outputs.join(''));
+	return outputs.join('');
+}
+
+/** The URLs at which a member completes a linearizable read. */
+export async function probeReads(shell: HostShell, look: Certificates, urls: readonly string[]): Promise<string[]> {
+	return linesOf(await askWithEach(shell, readsScript, look, urls));
+}
+
+/** Asks members from this host, by URL. */
+export async function probeMembers(
+	shell: HostShell,
+	look: Certificates,
+	urls: readonly string[],
+): Promise<[string, MemberState][]> {
+	const facts = new HostFacts(await askWithEach(shell, membersScript, look, urls));
 	const read = (kind: string, parse: (text: string) => MemberState | undefined) =>
 		facts.all(kind).flatMap(({ subject, text }): [string, MemberState][] => {
 			const state = parse(text);

@@ -11,6 +11,7 @@ import { readAccess } from '../state/access.ts';
 import { readParkedManifests } from '../state/parked-manifests.ts';
 import { readStamps } from '../state/stamps.ts';
 import { addStoredMembers } from '../state/stored-members.ts';
+import { readTimers } from '../state/timers.ts';
 import { readUnnamedFiles } from '../state/unnamed-files.ts';
 import { unreadOf } from '../state/unread.ts';
 import { askHost, type Purpose } from './ask-host.ts';
@@ -41,6 +42,7 @@ function stateOf(facts: HostFacts, unit: string | undefined): Omit<HostState, 'n
 		...setup,
 		...readStamps(facts, setup, salt),
 		...readParkedManifests(facts, setup),
+		...readTimers(facts),
 		...(isRoot && readUnnamedFiles(facts, setup)),
 		...(isRoot && { ...addStoredMembers(facts, setup), ...readAccess(facts, setup) }),
 	};

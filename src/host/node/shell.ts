@@ -35,6 +35,9 @@ export const lookMs = 30_000;
 
 /** A shell of root, who alone sees all files and processes. `host` says whether that takes sudo. */
 export async function openRootShell(given: SshHost, login: Login): Promise<HostShell & { readonly host: SshHost }> {
+	if (given.isLocal) {
+		return { ...localShell(given.name, login.signal), host: given };
+	}
 	const signal = within(login.signal, lookMs);
 	const user = await succeedOnHost({ ...given, sudo: false }, ['id', '-u'], { ...login, signal });
 	const host = { ...given, sudo: user.trim() !== '0' };

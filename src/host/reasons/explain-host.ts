@@ -1,5 +1,6 @@
 import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
+import { formatRoughly } from '../../base/rough-duration.ts';
 import { findingsFrom, paramsOf, type CheckSettings } from '../../engine/check.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -122,7 +123,23 @@ function guardData(explanation: HostExplanation): HostExplanation {
 				'Check that its data directory still has the database, and only then start it: the vote of an empty member can lose acknowledged writes.',
 			);
 	const others = steps.filter(step => !startsProgram(step));
-	return { ...explanation, steps: [byHand(machine, t('{0}: {1}', 'etcd', text)), ...others] };
+	const sentences = [t('{0}: {1}', 'etcd', text), ...describeEmptyFolder(machine)];
+	return { ...explanation, steps: [byHand(machine, sentences.join(' ')), ...others] };
+}
+
+/** Data that was moved to another disk leaves an old copy in the usual folder. */
+function describeEmptyFolder({ state: { etcdData, unusedEtcdData: copy, now } }: Machine): string[] {
+	if (!etcdData?.exists || copy?.writtenAt === undefined) {
+		return [];
+	}
+	return [
+		t('{0} exists and is empty, like a disk that is not mounted.', etcdData.path),
+		t(
+			'The database in {0} was last written {1} ago, and can be an old copy.',
+			copy.path,
+			formatRoughly(now - copy.writtenAt),
+		),
+	];
 }
 
 function explainFault({ check, fault, finding }: FoundFault, machine: Machine): HostExplanation | undefined {

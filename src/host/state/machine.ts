@@ -5,6 +5,7 @@ import { defined, linesOf, numberOf } from './answers.ts';
 type Machine = Pick<
 	HostState,
 	| 'bootedAt'
+	| 'bootId'
 	| 'memory'
 	| 'cpu'
 	| 'oomKills'
@@ -34,6 +35,7 @@ export function machineOf(facts: HostFacts): Machine {
 	const synchronized = /=(yes|no)/.exec(facts.ask('clock', 'ntp') ?? '')?.[1];
 	return defined({
 		bootedAt: boot || undefined,
+		bootId: facts.get('bootid')?.trim() || undefined,
 		memory:
 			total && available !== undefined ? { totalBytes: total * 1024, availableBytes: available * 1024 } : undefined,
 		cpu: readCpu(facts.get('cpu') ?? ''),

@@ -106,7 +106,7 @@ function nameDistribution({ kubelet }: Layout, etcdUnit: HostComponent | undefin
 export function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undefined {
 	const answer = facts.ask('data', path);
 	facts.ask('mounting', 'host');
-	const { exists, bytes, wal, created, snapshots } = fieldsOf(answer);
+	const { exists, bytes, wal, created, written, snapshots } = fieldsOf(answer);
 	const createdAt = (numberOf(created) ?? 0) * 1000 || undefined;
 	return answer === undefined || facts.get('denied', path) !== undefined
 		? undefined
@@ -116,6 +116,7 @@ export function etcdFolderAt(facts: HostFacts, path: string): EtcdFolder | undef
 				databaseBytes: numberOf(bytes),
 				walFiles: numberOf(wal) ?? 0,
 				createdAt,
+				writtenAt: (numberOf(written) ?? 0) * 1000 || undefined,
 				missingMount: findMissingMount(facts, [`${path}/member/snap`, facts.get('resolved', path)?.trim() || path]),
 				nodeSnapshots: parseNodeSnapshots(path, snapshots),
 			});

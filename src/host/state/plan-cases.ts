@@ -1,10 +1,11 @@
 import { apiAddress, apiIsReady } from '../renewal-scripts.ts';
+import { pastCases } from './past-data.ts';
 
 /**
  * The cases of `exactAnswerScript` that only plans ask. Manifests are searched only where root alone can write, and the program of
  * a unit is run for its version only if it is no script.
  */
-export const planCases = String.raw`
+export const planCases = String.raw`${pastCases}
 member)
 	put "$q" <"/proc/$p/cmdline"
 	tr '\0' '\n' <"/proc/$p/environ" | grep '^ETCD_' | put "variables $p"

@@ -6,6 +6,7 @@ import { globCase } from './containerd.ts';
 import { sqliteCase } from './sqlite.ts';
 import { stampCases } from './stamps.ts';
 import { membersCase } from './stored-members.ts';
+import { timersScript } from './timers.ts';
 
 /** Prints the names or paths of units that may start etcd. */
 const listEtcdUnits = `systemctl list-units --all --plain --no-legend '*etcd*.service' | cut -d ' ' -f 1
@@ -114,6 +115,8 @@ survey)
 		ls /etc/systemd/system/k3s*.service
 	} | sed 's,.*/,,' | grep -v '@\.service$' | sort -u | if [ -n "$exact" ]; then cat; else head -n 20; fi | put units
 	[ "$p" = host ] || exit 0
+	put bootid </proc/sys/kernel/random/boot_id
+	${timersScript}
 	put memory </proc/meminfo
 	{ grep -c '^cpu[0-9]' /proc/stat; cat /proc/loadavg /proc/pressure/cpu; } | put cpu
 	put swaps </proc/swaps
@@ -202,6 +205,7 @@ data)
 		echo "bytes=$(stat -L -c %s "$p/member/snap/db")"
 		echo "wal=$(ls "$p/member/wal" | grep -c '\.wal$')"
 		echo "created=$(stat -L -c %W "$p/member")"
+		echo "written=$(stat -L -c %Y "$p/member/snap/db" "$p"/member/wal/*.wal | sort -n | tail -n 1)"
 		echo "snapshots=$(cd "$p" && stat -c %n:%s quorum-snapshot-* | head -n 100 | tr '\n' /)"
 	} | put "$q" ;;
 mounting) ${mountsScript} ;;

@@ -124,6 +124,8 @@ const etcdFolder = v.object({
 	walFiles: number,
 	/** When the folder `member` was created, if the file system knows it. */
 	createdAt: v.exactOptional(moment),
+	/** When its database or its WAL last changed. */
+	writtenAt: v.exactOptional(moment),
 	/** The member list in the database, by which a running etcd finds its peers. For K3s and RKE2, see `rancher`. */
 	members: v.exactOptional(v.array(member)),
 	/** A file system above it that /etc/fstab or the systemd `unit` should mount, and that is not mounted. */
@@ -199,6 +201,8 @@ const state = v.object({
 	clockOffsetMs: number,
 	isClockSynchronized: v.exactOptional(flag),
 	bootedAt: v.exactOptional(moment),
+	/** Random for each boot, so it tells hosts with the same name and address apart. */
+	bootId: v.exactOptional(text),
 	/** The file systems of the folders that the components write to. */
 	disks: v.array(fileSystem),
 	memory: v.exactOptional(v.object({ totalBytes: number, availableBytes: number })),
@@ -233,6 +237,8 @@ const state = v.object({
 	access: v.exactOptional(v.array(serviceAccess)),
 	/** Missing manifests of this node that were moved to the folder above that of the kubelet. */
 	parkedManifests: v.exactOptional(texts),
+	/** The timers that will put back the unconfirmed change of a plan. Missing if none runs. */
+	timers: v.exactOptional(v.array(v.object({ planId: text, firesAt: moment }))),
 	/** The rules of iptables that have stopped all packets or those to a port, if no rule before them can accept any. */
 	blockingRules: v.exactOptional(texts),
 	certificates: v.array(hostCertificate),

@@ -4,6 +4,7 @@ import { kubeconfigAdvice } from '../../host/renewal.ts';
 import { failingGraceSeconds, processes } from '../../host/pod-restart.ts';
 import * as scripts from '../../host/renewal-scripts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
+import { describeRisks } from '../guard/member-start.ts';
 import { planId } from '../maintenance/parts.ts';
 import type { Plan, SshCondition, Step } from '../plan.ts';
 import { sh, type HostScript } from '../recovery/host-script.ts';
@@ -33,6 +34,11 @@ export function renewalPlan(nodes: readonly SurveyedNode[], isKubeletOnly: boole
 	if (!signer || changed.length === 0) {
 		return undefined;
 	}
+	const refusal = changed.map(({ guard }) => guard?.refusal).find(Boolean);
+	if (refusal) {
+		throw refusal;
+	}
+	const { warnings, losses } = describeRisks(changed.flatMap(({ guard }) => guard?.risks ?? []));
 	const backup = scripts.backupFile(id);
 	const down = planes.filter(node => !node.isReady && !kubelets.includes(node));
 	const urls = [...new Set(nodes.flatMap(node => node.urls))];
@@ -54,12 +60,19 @@ export function renewalPlan(nodes: readonly SurveyedNode[], isKubeletOnly: boole
 				t('Renew the certificates with kubeadm'),
 				planes.map(node => renew(node, backup)),
 			),
-			...kubelets.map(node => renewKubelet(node, signer)),
-			...inPart(t('Restart the kubelets, so that failed pods start without delay'), down.map(wake)),
-			...inPart(t('Restart the control plane, one node at a time'), planes.map(restart)),
+			...kubelets.map(node => guarded(node, renewKubelet(node, signer))),
+			...inPart(
+				t('Restart the kubelets, so that failed pods start without delay'),
+				down.map(node => guarded(node, wake(node))),
+			),
+			...inPart(
+				t('Restart the control plane, one node at a time'),
+				planes.map(node => guarded(node, restart(node))),
+			),
 			...inPart(t('Verify the expiry dates of the served certificates'), planes.map(verify)),
 		],
-		losses: [],
+		...(warnings.length > 0 && { warnings: [...new Set(warnings)] }),
+		losses: [...new Set(losses)],
 	};
 }
 
@@ -95,6 +108,11 @@ function stepOn(node: SurveyedNode, id: string, title: string, script: HostScrip
 		canRepeat: true,
 		timeoutMs: startMs,
 	};
+}
+
+/** For a step that can start the kubelet, and so etcd. */
+function guarded({ guard }: SurveyedNode, step: Step): Step {
+	return guard && step.precheck ? { ...step, precheck: allOf(step.precheck, guard.condition) } : step;
 }
 
 function condition({ host }: SurveyedNode, script: HostScript, holds: string, fails: string): SshCondition {

@@ -9,10 +9,20 @@ import { hasExpired } from '../../model/certificate-age.ts';
 import type { HostCertificate, HostState } from '../../model/host.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { defaultRancher, type Installation } from '../../procedures/installation.ts';
+import type { GuardCondition } from '../changes/hosts/node-action.ts';
+import type { Risk, StartRefused } from '../guard/member-start.ts';
 
 /** What a renewal needs to know about a node. */
 export interface SurveyedNode extends Survey, Pick<HostState, 'now' | 'clockOffsetMs'> {
 	readonly host: SshHost;
+	/** Set if it has a pod of etcd, which the start of a kubelet that is down would start, too. */
+	readonly guard?: NodeGuard;
+}
+
+export interface NodeGuard {
+	readonly condition: GuardCondition;
+	readonly risks: readonly Risk[];
+	readonly refusal?: StartRefused;
 }
 
 interface Survey {
@@ -21,6 +31,7 @@ interface Survey {
 	/** One that renews its certificates itself. */
 	readonly installation?: Installation | undefined;
 	readonly role: 'control-plane' | 'no-manifest' | 'worker' | 'none';
+	readonly hasEtcd: boolean;
 	readonly missingTools: readonly string[];
 	/** The CAs that the node uses, that of the cluster first. A missing file has no `certificate`. */
 	readonly authorities: readonly Pick<HostCertificate, 'path' | 'certificate' | 'pair' | 'fingerprint'>[];
@@ -60,6 +71,7 @@ export function readSurvey(
 		isRoot: facts.get('user')?.trim() === '0',
 		installation,
 		role,
+		hasEtcd,
 		missingTools: tools.filter(name => facts.ask('tool', name) === undefined),
 		authorities: authorities
 			.map(name => `${pki}/${name}`)

@@ -10,7 +10,7 @@ import { isOfChange } from '../../model/changes/find-changes.ts';
 import type { Guess } from '../../model/states/suspect-change.ts';
 import type { Plan } from '../plan.ts';
 import { clusterOfRun } from './cluster-of-run.ts';
-import { changeKey, faultOf, readBaseline } from './compare-runs.ts';
+import { changeKey, faultOf, listErrors, readBaseline } from './compare-runs.ts';
 import type { Fault } from './diagnosis-shape.ts';
 import { joinRisks } from './effects/edit-effects.ts';
 import { nameCause } from './judge-trial.ts';
@@ -73,7 +73,9 @@ export function planOfChanges(
 	context: ChangeContext,
 ): Plan {
 	const known = withoutTexts(changes);
-	const fault = cause ? faultOf(cause, known) : guess && findGuessedFault(guess, context.run);
+	const fault = cause
+		? { ...faultOf(cause, known), errors: listErrors(context.run, known) }
+		: guess && findGuessedFault(guess, context.run);
 	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
 	const title = guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes);
 	const plan = planOfTrials({ title, reasons, fault, prepared, createdAt }, context);

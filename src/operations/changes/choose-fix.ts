@@ -49,9 +49,12 @@ function keysOf(fix: Fix): string[] {
 }
 
 /** Why an approval in advance does not cover this plan. Undefined if it does. */
-export function whyOwnApproval({ cause, fix }: OfferedFix, { steps, losses }: Plan): string | undefined {
+export function whyOwnApproval({ cause, fix }: OfferedFix, { steps, warnings = [], losses }: Plan): string | undefined {
 	if (!cause) {
 		return t('It is only a guess.');
+	}
+	if (warnings.length > 0) {
+		return warnings.join(' ');
 	}
 	const isFinal = steps.some(
 		step => isIrreversible(step) || (step.action.kind === 'etcd' && /^(member-|compact)/.test(step.action.call.name)),
@@ -63,10 +66,11 @@ export function whyOwnApproval({ cause, fix }: OfferedFix, { steps, losses }: Pl
 	if (followsManualStep || steps.some(({ action }) => action.kind === 'manual')) {
 		return t('It has a manual step.');
 	}
-	if (fix.kind !== 'changes') {
-		return cause.certainty === 'proved' ? undefined : t('The cause is not proved.');
+	if (cause.certainty !== 'proved') {
+		return t('The cause is not proved.');
 	}
-	const isDeliberate = fix.changes.some(change =>
+	const changes = fix.kind === 'changes' ? fix.changes : [];
+	const isDeliberate = changes.some(change =>
 		'host' in change ? change.kind !== 'edit-file' && mayBeOnPurpose(change) : isOptionalForKubeadm(change.object),
 	);
 	return isDeliberate ? t('Someone may have set up the present state on purpose.') : undefined;

@@ -1,7 +1,10 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { isOfApplications } from '../../engine/applications.ts';
-import { explain, type ExplainedCause } from '../../engine/explain.ts';
+import { explain, type Explained, type ExplainedCause } from '../../engine/explain.ts';
 import { hasFault, listSigns } from '../../engine/failures.ts';
+import { explainLastRun } from '../../host/analysis/last-log.ts';
+import { componentIn, machinesOf } from '../../host/analysis/machine.ts';
+import { exits } from '../../host/changes/propose/subject.ts';
 import type { Change } from '../../model/changes/change.ts';
 import { findChanges } from '../../model/changes/find-changes.ts';
 import { subjectKey } from '../../model/subject.ts';
@@ -27,8 +30,10 @@ export interface Comparison {
 	readonly uncured: ExplainedCause | undefined;
 	/** That fault asks for no change any more, and nothing that it concerns fails. Its last errors can stay in a log for minutes. */
 	readonly isOnlyReported: boolean;
-	/** The words of the fault that a guess was to cure, if it is still there. */
+	/** The words of the fault, if its signs are still there after a guess, or its error after a fix. */
 	readonly stillFails: string | undefined;
+	/** A host that was read before did not respond in time, and nothing that worked is seen to fail. */
+	readonly isOnlyUnread: boolean;
 }
 
 export function readBaseline(run: Seen): Baseline {
@@ -62,6 +67,7 @@ export function compareRuns(before: Baseline, run: Seen, fault?: Fault): Compari
 	const { causes } = explained;
 	const newCauses = causes.filter(cause => !isNoise(cause) && !before.causes.includes(cause.because));
 	const uncured = fault && causes.find(cause => isSameFault(cause, fault));
+	const hasLateHost = (run.collected.facts.hosts ?? []).some(host => 'failure' in host && host.failure.isUnreachable);
 	return {
 		lost,
 		gained: before.failing.filter(({ id }) => now.get(id)?.state === 'works'),
@@ -69,9 +75,45 @@ export function compareRuns(before: Baseline, run: Seen, fault?: Fault): Compari
 		newCauses,
 		harmful: newCauses.filter(cause => concernsWorking(cause, before)),
 		uncured,
-		stillFails: fault?.signs && hasFault(new Set(listSigns(explained)), fault.signs) ? fault.because : undefined,
+		stillFails: fault && (hasSigns(explained, fault) || hasSameErrors(run, fault)) ? fault.because : undefined,
+		isOnlyUnread: hasLateHost && lost.length > 0 && lost.every(({ state }) => state === 'unknown'),
 		isOnlyReported: uncured !== undefined && findChanges(uncured.steps).length === 0 && !hasFailingPart(uncured, parts),
 	};
+}
+
+function hasSigns(explained: Explained, { signs }: Fault): boolean {
+	return signs !== undefined && hasFault(new Set(listSigns(explained)), signs);
+}
+
+/** The same error of the same component is the same fault, whatever the diagnosis proposes for it now. */
+function hasSameErrors(run: Seen, { errors = [] }: Fault): boolean {
+	return errors.length > 0 && errors.every(({ host, component, error }) => findError(run, host, component) === error);
+}
+
+/** The errors with which the components of these changes exit. */
+export function listErrors(run: Seen, changes: readonly Change[]): NonNullable<Fault['errors']> {
+	return changes.flatMap(change => {
+		if (!('host' in change)) {
+			return [];
+		}
+		const { host } = change;
+		const components = change.kind === 'edit-file' ? [change.component] : change.components;
+		return components.flatMap(component => {
+			const error = findError(run, host, component);
+			return error === undefined ? [] : [{ host, component, error }];
+		});
+	});
+}
+
+/** Without the date and the process ID that some programs put before it. */
+function findError({ collected }: Seen, host: string, component: string): string | undefined {
+	const state = machinesOf(collected.facts.hosts ?? []).find(({ name }) => name === host)?.state;
+	const one = state && componentIn(state, component);
+	if (!one || !exits(one, state)) {
+		return undefined;
+	}
+	const { lastError, ending } = explainLastRun(one, state);
+	return ending === 'signal' ? undefined : lastError?.replace(/^[\d/-]{10}[ T][\d:.]{8,}\S* |\[\d+\](?=: )/g, '');
 }
 
 function hasFailingPart({ findings }: ExplainedCause, parts: readonly SeenPart[]): boolean {

@@ -35,6 +35,8 @@ const fault = v.object({
 	changes: texts,
 	/** Only for a guess, which has no cause: the signs of what fails. */
 	signs: v.exactOptional(texts),
+	/** With which the changed components exited. */
+	errors: v.exactOptional(v.array(v.object({ host: text, component: text, error: text }))),
 });
 
 /** A `ChangeTarget` without its secrets. */

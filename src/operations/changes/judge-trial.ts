@@ -5,7 +5,7 @@ import { isWorse, type Comparison } from './compare-runs.ts';
 
 /** Each has a sentence for the journal, or for the progress. */
 export interface TrialVerdict {
-	readonly decision: 'keep' | 'wait' | 'put-back';
+	readonly decision: 'keep' | 'wait' | 'ask' | 'put-back';
 	readonly reported: string;
 }
 
@@ -18,8 +18,28 @@ export const settleMs = { etcd: 30_000, kubernetes: 90_000 } as const;
 /** The time limit of the step that compares, with its last diagnosis. The timer on a host must wait longer. */
 export const compareMs = 150_000;
 
-/** Decides by the latest comparison. `waited` is the share of the time to settle that has passed. */
-export function judgeTrial(comparison: Comparison, waited: number): TrialVerdict {
+/**
+ * Decides by the latest comparison. `waited` is the share of the time to settle that had passed when its diagnosis began. `isLast`:
+ * there is no time for another one. "Worse" needs evidence, so the user decides if the diagnosis was only slow.
+ */
+export function judgeTrial(comparison: Comparison, waited: number, isLast = false): TrialVerdict {
+	const verdict = judgeEvidence(comparison, waited);
+	if (verdict.decision === 'put-back' && comparison.isOnlyUnread) {
+		return { ...verdict, decision: 'ask' };
+	}
+	if (verdict.decision !== 'wait' || !isLast) {
+		return verdict;
+	}
+	const settled = judgeEvidence(comparison, 1);
+	return settled.decision === 'keep'
+		? settled
+		: {
+				decision: 'ask',
+				reported: t('The diagnosis was too slow to show the state after the restart. {0}', verdict.reported),
+			};
+}
+
+function judgeEvidence(comparison: Comparison, waited: number): TrialVerdict {
 	const isSettled = waited >= 1;
 	const { lost, gained, starting, newCauses, uncured, isOnlyReported, stillFails } = comparison;
 	if (isWorse(comparison)) {

@@ -2,11 +2,13 @@ import type { Run } from '../../app/diagnosis.ts';
 import { formatBytes, GiB } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import { findEmptyStart } from '../../host/analysis/founded.ts';
+import { machinesOf } from '../../host/analysis/machine.ts';
+import { isOfAnotherCluster, listStoredMembers } from '../../host/analysis/own-cluster.ts';
 import type { NodeSetup } from '../../host/state/node.ts';
+import { membershipOf } from '../../kubernetes/analysis/etcd/former-members.ts';
 import { integerFlag, mayForceNewCluster, type Flags } from '../../model/flags.ts';
 import { sameUrl } from '../../model/members.ts';
 import { findComponent, isWorking, type EditedHost } from './edited-host.ts';
-import { hasData, isOfAnotherCluster, listStoredMembers } from './start-obstacle.ts';
 
 /** Why the old file could not undo what the edits do to etcd. */
 export function findLastingOfEtcd(host: EditedHost, run: Run): string | undefined {
@@ -70,8 +72,16 @@ function returnsToData({ machine, before, after }: EditedHost, run: Run): boolea
 		return true;
 	}
 	const isOlder = (after.etcdData?.createdAt ?? Infinity) < (before.etcdData?.createdAt ?? 0);
-	const hasStartedEmpty = findEmptyStart(machine.state) !== undefined || isOfAnotherCluster(machine, before, run);
-	return isOlder && hasStartedEmpty;
+	const { facts } = run.collected;
+	const present = { members: membershipOf(facts).members, machines: machinesOf(facts.hosts ?? []) };
+	const isStranger = isOfAnotherCluster(listStoredMembers(before), machine, present);
+	return isOlder && (findEmptyStart(machine.state) !== undefined || isStranger);
+}
+
+/** Without a WAL, etcd starts as a new member. */
+function hasData(setup: NodeSetup): boolean {
+	const { databaseBytes, walFiles = 0 } = setup.etcdData ?? {};
+	return databaseBytes !== undefined && (walFiles > 0 || Boolean(flagsOf(setup)['wal-dir']));
 }
 
 /** etcd reads these only when it has no data, so a wrong value shows months later, and then forms another cluster. */
@@ -109,4 +119,10 @@ function findLowQuota({ before, after }: EditedHost): string | undefined {
 /** The old quota, if the edits raise it. The way back must not restore it once the database is larger. */
 export function findFormerQuota({ before, after }: EditedHost): number | undefined {
 	return quotaOf(after) > quotaOf(before) ? quotaOf(before) : undefined;
+}
+
+export function onlyRaisesQuota(host: EditedHost): boolean {
+	const [old, now] = [flagsOf(host.before), flagsOf(host.after)];
+	const changed = Object.keys({ ...old, ...now }).filter(flag => old[flag] !== now[flag]);
+	return findFormerQuota(host) !== undefined && changed.length === 1;
 }

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { hasActed, type Journal } from '../journal.ts';
+import { hasActed, standingOf, type Journal } from '../journal.ts';
 import { numbered } from '../maintenance/parts.ts';
 import type { PutBack, Step } from '../plan.ts';
 import { compareMs } from './judge-trial.ts';
@@ -45,6 +45,17 @@ export function findStandingChanges(journal: Journal): StepWithPutBack[] {
 		.toReversed();
 }
 
-export function stepOfPutBack({ id, putBack }: StepWithPutBack): Step {
-	return { id: `put-back-${id}`, ...putBack, canRepeat: true };
+export function stepOfPutBack(step: StepWithPutBack, journal: Journal): Step {
+	const { action, ...putBack } = step.putBack;
+	const wasMade = standingOf(journal, step) === 'done';
+	const own = action.kind === 'node' && action.operation === 'put-back' ? { ...action, wasMade } : action;
+	return { id: `put-back-${step.id}`, ...putBack, action: own, canRepeat: true };
+}
+
+/** The steps that have changed a host, and have no way back. */
+export function findOneWayChanges(journal: Journal): Step[] {
+	return journal.plan.steps.filter(step => {
+		const { action, putBack } = step;
+		return action.kind === 'node' && action.operation === 'change' && !putBack && hasActed(journal, step);
+	});
 }

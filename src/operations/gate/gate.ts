@@ -48,6 +48,11 @@ export function needsHashes(kind = ''): boolean {
 	return stances[kind] !== 'ignores-data' && !['disarm', 'member-update'].includes(kind);
 }
 
+/** Whether this kind of plan goes on whatever the members have. */
+export function onlyReports(kind: string): boolean {
+	return stances[kind] === 'reports';
+}
+
 /** The arguments of a command of Quorum, without the options for access and consent. */
 export type Words = readonly string[];
 

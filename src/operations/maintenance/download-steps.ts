@@ -44,6 +44,7 @@ export function commandOn(host: SshHost, argv: readonly string[]): string {
 export function downloadStep(host: SshHost, hostPath: string, path: string, sizeBytes: number): Step {
 	return {
 		id: downloadId,
+		needsOwnResult: true,
 		title: t('Download the snapshot from {0}', host.name),
 		action: { kind: 'ssh', host: host.name, argv: ['cat', hostPath], into: path },
 		command: downloadCommand(host, hostPath, path),

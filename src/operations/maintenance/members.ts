@@ -351,6 +351,7 @@ function addSteps(state: ClusterState, name: string, peerUrl: string, others: re
 			id: 'member-add',
 			title: t('Add {0} as a learner', name),
 			action: { kind: 'etcd', endpoint, call: { name: 'member-add', peerUrls: [peerUrl], isLearner: true } },
+			needsOwnResult: true,
 			command: etcdctl(state, endpoint, 'member', 'add', '--learner', `--peer-urls=${peerUrl}`, ...operands(name)),
 			doneWhen: clusterCondition(state, { name: 'member-listed', member: ref }),
 			precheck: healthy(state),

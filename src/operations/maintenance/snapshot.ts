@@ -121,6 +121,7 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 			id: 'snapshot',
 			title: t('Save the database of {0}', nameOrId(member)),
 			action: { kind: 'etcd', endpoint, memberId: member.id, call: { name: 'snapshot', path } },
+			needsOwnResult: true,
 			command: etcdctl(state, endpoint, 'snapshot', 'save', ...operands(path)),
 			doneWhen: { kind: 'file', question: 'snapshot-saved', path },
 			undo: t('Nothing to undo: the cluster is not changed.'),

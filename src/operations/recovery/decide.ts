@@ -263,14 +263,10 @@ function methodsOf(
 	const seen = assessments.filter(isAssessed);
 	const answers = answersOf(assessments);
 	const unreached = unreadLosses(unknown);
-	const otherWrites = [
-		...lossesOfNewClusters(newClustersOf(seen, ranking)),
-		...lossesOfOtherClusters(ranking),
-		...listOwnKeys(seen),
-	];
+	const otherWrites = listOtherWrites(seen, ranking);
 	const voters = members.filter(({ isLearner }) => !isLearner).length;
 	const needed = quorumOf(voters);
-	const startable = sound.filter(({ host, rank }) => canStart(rank) && !isFolder(seen, host));
+	const startable = listStartable(seen, { ranking, comparison });
 	const running = new Set([
 		...idsOf(startable.filter(({ host }) => seen.some(each => each.host.name === host && isRunning(each)))),
 		...members
@@ -340,20 +336,40 @@ function methodsOf(
 	return [...whole, force];
 }
 
+/** The hosts whose member can start with its files as a voter. */
+export function listStartable(
+	seen: readonly Assessed[],
+	{ ranking, comparison }: Pick<Decision, 'ranking' | 'comparison'>,
+): HostRank[] {
+	return ranking.filter(each => isUsable(each, comparison) && canStart(each.rank) && !isFolder(seen, each.host));
+}
+
+/** Writes that only a host with another history has. */
+export function listOtherWrites(seen: readonly Assessed[], ranking: readonly HostRank[]): string[] {
+	return [
+		...lossesOfNewClusters(newClustersOf(seen, ranking)),
+		...lossesOfOtherClusters(ranking),
+		...listOwnKeys(seen),
+	];
+}
+
+/** Whether its log lacks entries that another member knows to be committed. */
+export function isOutdated({ committed = 0, behind, lastIndex = 0 }: RankedDisk): boolean {
+	return behind > 0 && lastIndex < committed + behind;
+}
+
 /**
  * A running member with other data could become the leader, and so could one of a majority with old data, as after a rollback of
  * their disks. A CORRUPT alarm would block all requests.
  */
-function isSafeToStart(
+export function isSafeToStart(
 	startable: readonly HostRank[],
 	needed: number,
 	ranking: readonly HostRank[],
 	seen: readonly Assessed[],
 ): boolean {
 	const running = seen.filter(isRunning).map(({ host }) => host.name);
-	const outdated = startable.filter(
-		({ rank: { committed = 0, behind, lastIndex = 0 } }) => behind > 0 && lastIndex < committed + behind,
-	);
+	const outdated = startable.filter(({ rank }) => isOutdated(rank));
 	return (
 		idsOf(outdated).size < needed &&
 		corruptAlarmsOf(seen).length === 0 &&

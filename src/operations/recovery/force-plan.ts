@@ -222,6 +222,7 @@ export function forceSteps(host: ActHost, reliesOn: readonly Premise[], others: 
 	return [
 		{
 			id: `force-${host.name}`,
+			needsOwnResult: true,
 			title: t('Start a new cluster from the data of {0}', host.name),
 			...onHost(host, host.runs.force),
 			reliesOn,
@@ -337,6 +338,7 @@ export function rejoinSteps(host: ActHost, present: readonly ActHost[], reliesOn
 			id: `add-${host.name}`,
 			title: t('Add {0} as a learner', host.memberName),
 			action: { kind: 'etcd', endpoint, call: { name: 'member-add', peerUrls: [host.peerUrl], isLearner: true } },
+			needsOwnResult: true,
 			command: etcdctlOn(
 				host,
 				[endpoint],

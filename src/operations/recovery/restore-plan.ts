@@ -155,6 +155,7 @@ export function restoreSteps(host: ActHost, reliesOn: readonly Premise[], others
 		clearStep(host, reliesOn, others),
 		{
 			id: `place-${host.name}`,
+			needsOwnResult: true,
 			title: t('Replace the data of {0} with the restored data', host.name),
 			...onHost(host, place(host, restored)),
 			doneWhen: condition(

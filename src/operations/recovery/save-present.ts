@@ -16,6 +16,7 @@ export function savePresentSteps(endpoint: string, path: string, about: Snapshot
 			id: 'save-present',
 			title: t('Save the database of {0}', about.member),
 			action: { kind: 'etcd', endpoint, memberId: about.memberId, call: { name: 'snapshot', path } },
+			needsOwnResult: true,
 			command: shellCommand(['etcdctl', `--endpoints=${endpoint}`, 'snapshot', 'save', path]),
 			doneWhen: { kind: 'file', question: 'snapshot-saved', path },
 		},

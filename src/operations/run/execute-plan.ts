@@ -166,7 +166,9 @@ async function executeIn(journal: OpenJournal, before: Journal, runner: PlanRunn
 	try {
 		await journal.write({ kind: 'approved', at: Date.now() });
 		const executors = runner.executors ?? (await executorsFor(runner, before.plan));
-		const end = await executeSteps({ before, executors, host, write: entry => journal.write(entry) });
+		const end = await executeSteps({ before, executors, host, write: entry => journal.write(entry) }).finally(() =>
+			executors.node?.close?.(),
+		);
 		await journal.write({ kind: 'end', at: Date.now(), outcome: outcomeOf(end) });
 		return end;
 	} finally {

@@ -2,7 +2,15 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import { conditionInWords } from '../condition-in-words.ts';
-import { PlanOutdated, type Executor, type Executors, type Seen, type StepRun } from '../executor.ts';
+import {
+	NothingChanged,
+	PlanOutdated,
+	Undecided,
+	type Executor,
+	type Executors,
+	type Seen,
+	type StepRun,
+} from '../executor.ts';
 import type { Standing, StepOutcome } from '../journal.ts';
 import type { Condition, IfStuck, Step } from '../plan.ts';
 import type { PlanHost } from './plan-host.ts';
@@ -13,6 +21,7 @@ export interface StepEnd {
 	readonly freedBytes?: number;
 	readonly stoppedBeforeAction?: boolean;
 	readonly isOutdated?: boolean;
+	readonly isUndecided?: boolean;
 }
 
 /** The interval between checks of a postcheck doubles from the first value to the second. */
@@ -43,7 +52,7 @@ export async function executeStep(
 	let stoppedBeforeAction = true;
 	try {
 		const wasDone = step.doneWhen && (await look(step.doneWhen, asker));
-		if (wasDone?.holds && standing === 'open' && needsOwnResult(step)) {
+		if (wasDone?.holds && standing === 'open' && step.needsOwnResult) {
 			throw new ExpectedError(
 				t(
 					'This step was not run because its result exists, but not from this plan: {0} Move it away or undo it and resume the plan, or create a new plan.',
@@ -67,23 +76,13 @@ export async function executeStep(
 				outcome,
 				reported: error.message,
 				...measured,
-				...(stoppedBeforeAction && { stoppedBeforeAction }),
+				...((stoppedBeforeAction || error instanceof NothingChanged) && { stoppedBeforeAction: true }),
+				...(error instanceof Undecided && { isUndecided: true }),
 				...(error instanceof PlanOutdated && { isOutdated: true }),
 			};
 		}
 		throw error;
 	}
-}
-
-/**
- * Whether `doneWhen` counts only after this plan has started the action. These conditions see only that a file, a member, a
- * process or a database exists, not where it came from. All others describe the wanted state itself, such as a cleared alarm,
- * or a file in a folder of this plan. Derived from the step, so that it also applies to stored plans.
- */
-function needsOwnResult({ id, action }: Step): boolean {
-	return action.kind === 'etcd'
-		? action.call.name === 'snapshot' || action.call.name === 'member-add'
-		: action.kind === 'ssh' && /^(force|place|download)-/.test(id);
 }
 
 /** Why an earlier result no longer counts; undefined if it does. */
@@ -228,7 +227,7 @@ export async function look(condition: Condition, asker: Asker): Promise<Seen> {
 	if (condition.kind === 'all') {
 		return lookAtAll(condition.conditions, asker);
 	}
-	return inTime(condition.kind === 'log' ? copyLogMs : lookMs, asker, run =>
+	return inTime(condition.kind === 'log' || condition.kind === 'node' ? copyLogMs : lookMs, asker, run =>
 		executorOf(asker.executors, condition.kind).ask(condition, run),
 	);
 }

@@ -20,6 +20,8 @@ export interface PlanStop {
 	readonly reported: string;
 	/** What the approval relied on has changed, so only a new plan can go on. */
 	readonly isOutdated?: true;
+	/** The diagnosis after a change had no result in time, and no user has decided. */
+	readonly isUndecided?: true;
 	/** How to start what the plan has stopped, while it has replaced no data. */
 	readonly wayBack?: readonly string[];
 }
@@ -86,6 +88,10 @@ async function runTrials(run: Run, journal: Journal): Promise<TrialStop | undefi
 	}
 	const { stopped, reported } = stop;
 	const isCancelled = run.host.signal.aborted;
+	if (stop.isUndecided && !isCancelled) {
+		const left = { restored: 0, failures: [], hasKept: true, oneWay: [] };
+		return { outcome: 'put-back', stopped, reported, isCancelled, isUndecided: true, ...left };
+	}
 	return { outcome: 'put-back', stopped, reported, isCancelled, ...(await putBackTrial(journal, stopped, run)) };
 }
 
@@ -123,19 +129,38 @@ async function runUntilStop(
 		let end: StepEnd;
 		if ('action' in reviewed) {
 			await write({ kind: 'before', at: Date.now(), step: step.id });
-			end = await executeStep(reviewed, standing, executors, host, tell);
+			end = await withDecision(await executeStep(reviewed, standing, executors, host, tell), host);
 		} else {
 			end = { outcome: host.signal.aborted ? 'cancelled' : 'failed', reported: reviewed.reported };
 		}
-		await write({ kind: 'after', at: Date.now(), step: step.id, ...end });
+		const { isUndecided, ...stored } = end;
+		await write({ kind: 'after', at: Date.now(), step: step.id, ...stored });
 		host.ended(index + 1, steps.length, step, end.outcome, end.reported);
 		if (end.outcome === 'failed' || end.outcome === 'cancelled') {
 			const isOutdated = 'isOutdated' in reviewed ? reviewed.isOutdated : end.isOutdated;
-			return { outcome: end.outcome, stopped: step, reported: end.reported ?? '', ...(isOutdated && { isOutdated }) };
+			return {
+				outcome: end.outcome,
+				stopped: step,
+				reported: end.reported ?? '',
+				...(isOutdated && { isOutdated }),
+				...(isUndecided && { isUndecided }),
+			};
 		}
 		previous = step;
 	}
 	return undefined;
+}
+
+/** The timer of the host runs on while the user decides. */
+async function withDecision(end: StepEnd, host: PlanHost): Promise<StepEnd> {
+	const { isUndecided, reported = '' } = end;
+	const isKept = isUndecided && !host.signal.aborted ? await host.askToKeep?.(reported) : undefined;
+	if (isKept === undefined) {
+		return end;
+	}
+	return isKept
+		? { outcome: 'done', reported: [reported, t('You have kept the change.')].join(' ') }
+		: { outcome: 'failed', reported };
 }
 
 /** Looks ahead after each wait for the user: at the start of a run, and after a manual step. */

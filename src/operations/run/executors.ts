@@ -46,7 +46,7 @@ export async function openExecutors(
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),
 		ssh: sshExecutor(hosts, hostSecrets, sharing),
-		node: withTokenTrial(nodeExecutor(hosts, hostSecrets, sharing), (host, signal) =>
+		node: withTokenTrial(nodeExecutor(plan, hostSecrets, sharing), (host, signal) =>
 			shellOn(findPlanHost(hosts, host), { secrets: hostSecrets[host], signal, sharing }),
 		),
 		object: objectExecutor(hosts, hostSecrets),

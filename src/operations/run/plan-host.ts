@@ -23,6 +23,8 @@ export interface PlanHost {
 	/** Called when a step starts or reports progress. `number` starts at 1. */
 	progress(number: number, all: number, step: Step, message?: string): void;
 	ended(number: number, all: number, step: Step, outcome: StepOutcome, reported?: string): void;
+	/** Asks whether a change stays although its diagnosis had no result. Undefined if no user can answer. */
+	askToKeep?(reason: string): Promise<boolean | undefined>;
 	/** Shows instructions for a manual step; returns true when the user has completed it. */
 	byHand(step: Step, instructions: readonly string[]): Promise<boolean>;
 }

@@ -62,13 +62,16 @@ async function withHashes(
 	for (const disk of disks) {
 		const { document, database } = disk;
 		hashed.push(
-			database ? { ...disk, database: { ...database, hash: await hashOf(document, revision, signal, onRead) } } : disk,
+			database
+				? { ...disk, database: { ...database, hash: await hashDatabase(document, revision, signal, onRead) } }
+				: disk,
 		);
 	}
 	return hashed;
 }
 
-function hashOf(path: string, revision: number, signal: AbortSignal, onRead: ReadOptions['onRead']) {
+/** HashKV at a revision. */
+export function hashDatabase(path: string, revision: number, signal: AbortSignal, onRead?: ReadOptions['onRead']) {
 	return withTarget(path, undefined, onRead, target => storedHash(target, revision, signal));
 }
 

@@ -28,8 +28,10 @@ export function planHost(
 	let status = '';
 	let shown: string | undefined;
 	let plan: Plan | undefined;
+	let stopReason: string | undefined;
 	const showStatus = (buttons?: readonly Button[]) => {
-		const sentences = abort.signal.aborted ? [status, t('Stopping after this step.')] : [status];
+		const stopping = abort.signal.aborted ? [t('Stopping after this step.')] : [];
+		const sentences = [...(stopReason === undefined ? [] : [stopReason]), status, ...stopping];
 		part.show({ stage: 'running', sentences }, buttons);
 	};
 	const cancel = {
@@ -60,8 +62,20 @@ export function planHost(
 		},
 		ended: (number, all, step, state, detail) => {
 			app.log.info(`${number}/${all} ${step.title}: ${state}${detail === undefined ? '' : `. ${detail}`}`);
-			// The reason for a stop is shown above the steps.
+			// The reason for a stop is shown above the steps, also while the plan puts its change back.
+			stopReason ??= state === 'failed' ? detail : undefined;
 			part.showStep(step.id, state === 'failed' || state === 'cancelled' ? { state } : { state, detail });
+		},
+		askToKeep: async reason => {
+			const sentences = [reason, t('Check the cluster yourself. The timer on the host is still running.')];
+			const answer = part.ask({ stage: 'running', sentences }, [
+				{ label: t('Keep'), value: true, isMain: true },
+				{ label: t('Put Back'), value: false },
+			]);
+			void part.notifyIfHidden();
+			const isKept = await answer;
+			showStatus([cancel]);
+			return isKept;
 		},
 		byHand: async (step, instructions) => {
 			const terminal = await listTerminalButtons(app, part.key, plan, step);

@@ -5,7 +5,8 @@ import { stepText } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
-import { describeTrialStop, type TrialStop } from '../../operations/changes/trial-stop.ts';
+import { describeTrialStop, hasLeftChanges, type TrialStop } from '../../operations/changes/trial-stop.ts';
+import { describeManualUndo, isUndoable } from '../../operations/changes/undo-plan.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
 import { standingOf } from '../../operations/journal.ts';
 import { findKeyCall } from '../../operations/keys/undo-plan.ts';
@@ -156,8 +157,10 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 		showPutBack(app, part, plan, end);
 	} else if (isPlanOfChanges(plan)) {
 		// An undo is not resumed. A new one skips what this one has done.
-		const sentences = [t('Stopped at step "{0}": {1}', end.stopped.title, end.reported)];
-		const buttons = [...(walk.retry ? [walk.retry] : []), runbookButton(app, plan)];
+		// The page shows the diff already.
+		const byHand = end.isOutdated ? describeManualUndo({ steps: plan.steps }, end.stopped) : [];
+		const sentences = [t('Stopped at step "{0}": {1}', end.stopped.title, end.reported), ...byHand];
+		const buttons = [...(walk.retry && !end.isOutdated ? [walk.retry] : []), runbookButton(app, plan)];
 		part.end({ stage: 'stopped', title: t('{0}: stopped', plan.title), sentences }, buttons);
 	} else {
 		showStop(app, part, walk, end);
@@ -171,17 +174,18 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 }
 
 function showPutBack(app: App, part: PlanPart, plan: Plan, end: TrialStop): void {
-	const isLeft = end.hasKept || end.failures.length > 0;
+	const isLeft = hasLeftChanges(end);
 	const title = end.restored > 0 && !isLeft ? t('{0}: put back', plan.title) : t('{0}: stopped', plan.title);
 	const [result = '', ...details] = describeTrialStop(end);
 	const sentences = [result, t('Stopped at step "{0}": {1}', end.stopped.title, end.reported), ...details];
-	const undo = isLeft ? [undoButton(part, 'quorum.undoChanges', part.key, plan)] : [];
+	const undo = isLeft && plan.steps.some(isUndoable) ? [undoButton(part, 'quorum.undoChanges', part.key, plan)] : [];
 	part.end({ stage: 'stopped', title, sentences }, [...undo, runbookButton(app, plan)]);
 }
 
 function undoButtons(app: App, part: PlanPart, { plan, saved }: Walk): Button[] {
 	if (isPlanOfChanges(plan) && plan.undoes === undefined) {
-		return [undoButton(part, 'quorum.undoChanges', part.key, plan), runbookButton(app, plan)];
+		const undo = plan.steps.some(isUndoable) ? [undoButton(part, 'quorum.undoChanges', part.key, plan)] : [];
+		return [...undo, runbookButton(app, plan)];
 	}
 	return saved && findKeyCall(plan)
 		? [undoButton(part, 'quorum.undoKeys', saved.key, plan), runbookButton(app, plan)]

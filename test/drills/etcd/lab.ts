@@ -12,7 +12,7 @@ import { chooseShape, describeShape } from './shape.ts';
 import { listTargets, programPath } from './targets.ts';
 
 /** A healthy cluster of etcd under systemd, with its data and its application. */
-export async function startEtcdLab(random: Random, shape = chooseShape(random)): Promise<Lab> {
+export async function startEtcdLab(random: Random, shape = chooseShape(random)): Promise<Lab & { machines: Machines }> {
 	const machines = new Machines();
 	try {
 		const cluster = await installCluster(machines, shape);
@@ -26,6 +26,7 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 		startClient(cluster, { writers: 1, pauseMs: 250 });
 		return {
 			shape: describeShape(shape),
+			machines,
 			hosts: cluster.hosts,
 			harmless,
 			healingMs: 8000,

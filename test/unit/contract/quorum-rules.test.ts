@@ -5,8 +5,8 @@ import quorumAtRisk from '../../../src/etcd/checks/membership/quorum-at-risk.ts'
 import quorumLost from '../../../src/etcd/checks/membership/quorum-lost.ts';
 import { remediationRules } from '../../../src/kubernetes/cluster-api/remediation.ts';
 import type { Facts, Reply } from '../../../src/model/facts.ts';
-import { findVoteObstacle } from '../../../src/operations/changes/hosts/votes.ts';
 import { assertQuorum, type MemberState } from '../../../src/operations/cluster-state.ts';
+import { findVoteObstacle } from '../../../src/operations/guard/votes.ts';
 import { removeMemberPlan } from '../../../src/operations/maintenance/members.ts';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
 import { decide } from '../../../src/operations/recovery/decide.ts';
@@ -123,15 +123,13 @@ describe('With one to five voters', () => {
 
 	rule('a change restarts a voter only if a majority stays, or if all others vote', (members, attendance) => {
 		const { voters, present, quorum, hasQuorum } = attendance;
-		const [own, ...others] = members.slice(0, present).map(({ id }) => ({ id, hasLeader: hasQuorum }));
-		const condition = {
-			name: 'm0',
+		const tally = { voters: members.slice(0, voters), voting: hasQuorum ? members.slice(0, present) : [] };
+		const obstacle = findVoteObstacle('m0', {
+			tally,
 			ownId: members[0].id,
-			voters: members.slice(0, voters),
-			ignored: [],
-			mayVote: true,
-		};
-		const obstacle = findVoteObstacle(condition, { isRunning: present > 0, own, others });
+			mayVote: hasQuorum,
+			hasAnswered: present > 0,
+		});
 		assert.equal(obstacle !== undefined, present === quorum && present < voters);
 	});
 

@@ -1,6 +1,7 @@
 import type { EtcdFolder } from '../../../model/host.ts';
 import { isRancherSettingOn } from '../../../model/rancher.ts';
 import { isEmptyServer, isRead } from '../../analysis/machine.ts';
+import { isOfAnotherCluster } from '../../analysis/own-cluster.ts';
 import { dropInPrefix } from '../../systemd-unit.ts';
 import type { Correction } from './correction.ts';
 import { isOfData } from './safe-corrections.ts';
@@ -23,7 +24,10 @@ export function mayStartMember(subject: Subject, corrections: readonly Correctio
 		({ key }) => isOfData(key) || /^(?:--config-file|Environment|ExecStart)/.test(key),
 	);
 	if (returning.length > 0 && unusedEtcdData) {
-		// A folder that etcd has not used for long can be an old copy.
+		// A folder that etcd has not used for long can be an old copy, and so can one beside the empty mount point of a disk.
+		if (etcdData?.exists && etcdData.databaseBytes === undefined) {
+			return false;
+		}
 		const isRecent = ({ path }: Correction): boolean => isRecentlyEdited(path, state);
 		return returning.every(isRecent) && unusedEtcdData.members !== undefined && isOfCluster(unusedEtcdData, subject);
 	}
@@ -35,15 +39,6 @@ export function mayStartMember(subject: Subject, corrections: readonly Correctio
 	return etcdData.databaseBytes !== undefined && hasLog && isOfCluster(etcdData, subject);
 }
 
-/** A member that was removed is no longer listed, and a forced new cluster lists only itself. */
-function isOfCluster({ members: stored }: EtcdFolder, { machine, machines, members, one }: Subject): boolean {
-	const others = machines
-		.filter(other => other.name !== machine.name)
-		.map(({ state }) => state.etcdData?.members ?? []);
-	const lists = (members.length > 0 ? [members] : others).filter(({ length }) => length > 0);
-	const own = stored?.filter(({ name }) => name === one.flags['name']) ?? [];
-	const sought = own.length > 0 ? own : (stored ?? []);
-	const fits = (list: readonly { readonly id: string }[]): boolean =>
-		list.some(({ id }) => sought.some(each => each.id === id)) && (stored?.length !== 1 || list.length === 1);
-	return stored === undefined || lists.every(fits);
+function isOfCluster({ members: stored = [] }: EtcdFolder, subject: Subject): boolean {
+	return !isOfAnotherCluster(stored, subject.machine, subject);
 }

@@ -1,6 +1,9 @@
 // The scripts that change a host and put it back. They hold a lock on the folder of the plan, whose file `state.NAME` says how far
 // they came. From the first change on they only rename and delete, or give up and put back, so a full disk cannot stop the way back.
 import { shellCommand } from '../../../base/shell/shell-command.ts';
+import { failingGraceSeconds } from '../../../host/pod-restart.ts';
+import { keptManifests } from '../../../host/static-pods.ts';
+import type { HostComponent } from '../../../model/host.ts';
 import { sh, type HostScript } from '../../recovery/host-script.ts';
 import { backupFolder, type NodeWork } from './node-action.ts';
 import { restartFunctions } from './restart-script.ts';
@@ -28,6 +31,7 @@ export function digestScript(salt: string, paths: readonly string[]): HostScript
 /**
  * `each_file F` calls F with the number, the path, the old hash and, for an edit, the new hash of each file. The new text and a
  * spare copy wait beside the file. The kubelet ignores their names for the leading dot, and systemd and K3s for the suffix.
+ * Without `-d`, the `sync` of uutils waits for all file systems, also for one that hangs.
  */
 const fileFunctions = `${digestFunction}
 beside() { printf '%s\\n' "\${1%/*}/.\${1##*/}.quorum-$plan.$2"; }
@@ -36,7 +40,7 @@ is_ours() {
 	ours=\${4:-$(cat "$dir/ours.$1" 2>/dev/null)}
 	[ -z "$ours" ] || [ "$(digest "$2")" = "$ours" ] || is_old "$@"
 }
-flush() { [ -L "$1" ] || sync "$1"; }
+flush() { [ -L "$1" ] || sync -d "$1"; }
 save() {
 	[ "$3" != missing ] || return 0
 	mkdir -p "$dir/files\${2%/*}" && rm -f "$dir/files$2" && cp -a "$2" "$dir/files$2" && flush "$dir/files$2" && cp -a "$2" "$(beside "$2" old)"
@@ -138,7 +142,9 @@ arm() {
 
 /** Its input has a line for each edited file: the new text in base64. */
 export function changeScript(work: NodeWork): HostScript {
+	const sameBoot = `[ "$(cat /proc/sys/kernel/random/boot_id)" = ${shellCommand([work.bootId ?? ''])} ]`;
 	const script = `${prelude(work)}${armFunction}
+${work.bootId === undefined ? '' : `${sameBoot} || exit ${refusals.otherHost}`}
 mkdir -p "$dir" && lock || exit ${refusals.notSaved}
 case $(state) in
 	applied | kept) exit 0 ;;
@@ -156,16 +162,21 @@ if ! { each_file replace && run_commands && each_file note && list_access >"$dir
 	restore_all && give_up ${refusals.failed}
 	exit 1
 fi
-touch "$dir/started" && restart_new && become applied`;
+touch "$dir/started" && restart_new && become ${work.isOneWay ? 'kept && tidy' : 'applied'}`;
 	return sh(script, work.timerSeconds === undefined ? '' : timerScript(work, work.timerSeconds));
 }
 
-/** Waits for a script that is at work. Prints the state, and the second of the last restart by the clock of the host. */
+/** Waits for a script that is at work. Prints the state, the second of the last restart by the host's clock, and each stopped unit. */
 export function stateScript(work: NodeWork): HostScript {
-	return sh(`${prelude(work)}
+	const units = work.services.flatMap(({ unit }) => unit ?? []);
+	return sh(
+		`${prelude(work)}
 [ ! -d "$dir" ] || lock || exit
 state
-[ ! -e "$dir/started" ] || stat -c %Y "$dir/started"`);
+stat -c %Y "$dir/started" 2>/dev/null || echo 0
+for unit; do ! is_stopped "$unit" || printf '%s\\n' "$unit"; done`,
+		...units,
+	);
 }
 
 export function keepScript(work: NodeWork): HostScript {
@@ -184,4 +195,25 @@ case $(state) in
 	none | undone) ;;
 	*) put_back ;;
 esac`);
+}
+
+/** Stops a member that serves other data than the rest. Its manifest goes where a recovery finds it. */
+export function haltScript(work: NodeWork, { unit, manifests, process }: HostComponent): HostScript {
+	const folder = haltedFolder(work);
+	const stop = unit
+		? [['run_unit', 'stop', unit.name]]
+		: [
+				['mkdir', '-p', folder],
+				['mv', '--', ...manifests, folder],
+			];
+	// A unit that ends badly counts as failed, and the way back would start it.
+	const reset = unit ? `${shellCommand(['systemctl', 'reset-failed', unit.name])} 2>/dev/null` : '';
+	return sh(`${prelude(work)}
+lock && ${stop.map(shellCommand).join(' && ')} || exit
+${reset}
+end_all ${failingGraceSeconds} alive ${process?.pid ?? ''}`);
+}
+
+export function haltedFolder({ planId }: NodeWork): string {
+	return `${keptManifests}/${planId}`;
 }

@@ -1,26 +1,37 @@
 import * as v from 'valibot';
 import { flag, number, text, texts, textsByName, type Infer } from '../../../base/schema.ts';
+import { changesFolder } from '../../../host/state/timers.ts';
 import { member } from '../../../model/values.ts';
 
 /** How a host asks its own member of etcd. `flags` name the certificates on that host. */
 export type MemberProbe = Infer<typeof memberProbe>;
 const memberProbe = v.object({ host: text, flags: textsByName, urls: texts });
 
-/** Holds if the member of a host can be interrupted. The hosts ask the members, so the plan needs no connection to etcd. */
-export type VoteCondition = Infer<typeof voteConditionShape>;
-export const voteConditionShape = v.object({
+/** A host with a member of etcd, by its name in the plan. Only plans of version 0.5 have a probe. */
+const memberHost = v.object({ host: text, flags: v.exactOptional(textsByName), urls: v.exactOptional(texts) });
+
+/** What the guard needs before it lets the member of a host start or restart. It reads all else when the step runs. */
+export type GuardCondition = Infer<typeof guardConditionShape>;
+export const guardConditionShape = v.object({
 	kind: v.literal('node'),
 	/** Of the host in the report. */
 	name: text,
-	own: memberProbe,
-	ownId: v.exactOptional(text),
-	others: v.array(memberProbe),
-	/** Empty if the member list is not known. */
+	own: memberHost,
+	others: v.array(memberHost),
+	/** When the plan was made. Empty if the member list was not known. */
 	voters: v.array(member),
-	/** IDs of voters that name a leader, but do not take part in this cluster. */
-	ignored: texts,
-	/** The member may have voted when the plan was made. Then it proves nothing if no member responds. */
-	mayVote: flag,
+	/** The kind of plan for the gate, if it has an exception there. */
+	gate: v.exactOptional(text),
+	/** The IDs of the risks that the plan has shown. */
+	accepted: v.exactOptional(texts),
+	/** Manifests that the work moves out of the kubelet's folder. */
+	removed: v.exactOptional(texts),
+	/** The work does not interrupt the member. It only starts a kubelet or a runtime, which can start the pod of etcd. */
+	isIndirect: v.exactOptional(flag),
+	/** Only in plans of version 0.5. */
+	ownId: v.exactOptional(text),
+	ignored: v.exactOptional(texts),
+	mayVote: v.exactOptional(flag),
 });
 
 /** A component that a change concerns. It has either a `unit` or a `pod`. */
@@ -51,6 +62,8 @@ const work = v.object({
 	/** Of the host in the report. */
 	name: text,
 	hostname: text,
+	/** Of the diagnosis. Another cluster can have hosts with the same names and addresses. */
+	bootId: v.exactOptional(text),
 	salt: text,
 	files: v.array(savedFile),
 	/** Paths whose owner or mode changes. */
@@ -70,8 +83,10 @@ const work = v.object({
 	replacesPods: flag,
 	/** Missing if a lost connection leaves nothing to put back. */
 	timerSeconds: v.exactOptional(number),
-	/** Set if the work can interrupt a member of etcd. */
-	votes: v.exactOptional(voteConditionShape),
+	/** The old files would fail the guard, so nothing puts them back. */
+	isOneWay: v.exactOptional(flag),
+	/** Set if the work can start or interrupt a member of etcd. */
+	votes: v.exactOptional(guardConditionShape),
 	/** Set if the work starts or restarts a member of etcd. */
 	member: v.exactOptional(v.object({ component: text, hadLeader: flag, probe: memberProbe })),
 	/** The old files have this space quota, so they do not come back once the database is larger. */
@@ -87,12 +102,19 @@ const onNode = { kind: v.literal('node'), host: text, work };
 export type NodeAction = Infer<typeof nodeActionShape>;
 export const nodeActionShape = v.variant('operation', [
 	v.object({ ...onNode, operation: v.literal('change'), texts: v.array(newText) }),
-	v.object({ ...onNode, operation: v.picklist(['await', 'keep', 'put-back']) }),
+	v.object({
+		...onNode,
+		operation: v.picklist(['await', 'keep', 'put-back']),
+		/** For `put-back`: the journal says that the change was made, so the host must know of it. */
+		wasMade: v.exactOptional(flag),
+	}),
 ]);
+
+export type ChangeAction = Extract<NodeAction, { readonly operation: 'change' }>;
 
 /** Only root can read it. */
 export function backupFolder({ planId }: Pick<NodeWork, 'planId'>): string {
-	return `/var/lib/quorum/changes/${planId}`;
+	return `${changesFolder}/${planId}`;
 }
 
 /** The old files are below it, with their paths. */

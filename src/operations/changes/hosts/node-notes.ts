@@ -2,8 +2,8 @@ import { t } from '../../../base/localize.ts';
 import { findOutdatedFiles } from '../../../host/analysis/changes.ts';
 import { componentIn } from '../../../host/analysis/machine.ts';
 import type { HostState } from '../../../model/host.ts';
+import { describeOutage } from '../../guard/votes.ts';
 import { backupFolder, type NodeService, type NodeWork } from './node-action.ts';
-import { describeOutage } from './votes.ts';
 
 /** What the work on a host interrupts. */
 export function listInterruptions(work: NodeWork, state: HostState): string[] {
@@ -16,7 +16,7 @@ export function listInterruptions(work: NodeWork, state: HostState): string[] {
 }
 
 function describeReplacedPods({ name, votes }: NodeWork): string[] {
-	const outage = votes && describeOutage(votes);
+	const outage = votes && describeOutage(name, votes.voters.length);
 	const pods = t('The edit changes how the kubelet on {0} finds or runs its pods, so they can stop or restart.', name);
 	return outage === undefined ? [pods] : [pods, outage];
 }
@@ -24,7 +24,7 @@ function describeReplacedPods({ name, votes }: NodeWork): string[] {
 function describeRestart({ component, pod }: NodeService, { name, member, votes }: NodeWork): string {
 	if (votes && member?.component === component) {
 		return (
-			describeOutage(votes) ??
+			describeOutage(name, votes.voters.length) ??
 			t('{0} restarts on one node at a time, and only while the other members have quorum.', component)
 		);
 	}
@@ -58,10 +58,13 @@ export function listWaysBack(work: NodeWork): string[] {
 	}
 	if (timerSeconds !== undefined) {
 		const timer = t(
-			'If the connection is lost, the host puts the old state back after {0} min.',
+			'If the connection is lost, the host puts the old state back after {0} min, unless it reboots before.',
 			minutesOf(timerSeconds),
 		);
 		notes.push(member ? `${timer} ${t('A healthy etcd member keeps the change.')}` : timer);
+	}
+	if (!work.isOneWay) {
+		notes.push(t('If anything else begins to fail during the plan, that also puts the change back.'));
 	}
 	return notes;
 }

@@ -1,9 +1,18 @@
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
 import { defaultGraceSeconds } from '../../../host/pod-restart.ts';
+import { conditionInWords } from '../../condition-in-words.ts';
 import type { PutBack, Step } from '../../plan.ts';
 import type { Trial } from '../request.ts';
-import { backupFolder, savedFilesFolder, type NewText, type NodeService, type NodeWork } from './node-action.ts';
+import {
+	backupFolder,
+	savedFilesFolder,
+	type ChangeAction,
+	type GuardCondition,
+	type NewText,
+	type NodeService,
+	type NodeWork,
+} from './node-action.ts';
 import { longestShutdownMs } from './restart-script.ts';
 import { startLimitMs } from './start-progress.ts';
 
@@ -16,6 +25,8 @@ export interface HostWork {
 
 /** systemd gives a service 90 s to stop, and a script can wait for another one. */
 const scriptMs = 5 * 60_000;
+/** Without quorum, the guard copies the files of all members, and a slow link carries some 100 kB per second. */
+const guardMs = 15 * 60_000;
 const awaitMs = startLimitMs + 3 * 60_000;
 
 /** All hosts are changed before the first wait, because a member of etcd needs the others to start. */
@@ -44,15 +55,15 @@ function changeStep(hostWork: HostWork): Step {
 		title: titleOf(hostWork),
 		action: { kind: 'node', operation: 'change', host, work, texts },
 		command: commandsOn(name, [
+			...describeGuard(votes),
 			...(saved.length > 0 ? backUp.map(shellCommand) : []),
 			...texts.map(({ path }) => `# ${t('Edit {0} as the diff shows.', path)}`),
 			...commands.map(shellCommand),
 			...services.flatMap(service => restartCommands(service, service.action)),
 		]),
-		...(votes && { precheck: votes }),
-		putBack: putBackOf(hostWork),
+		...(!work.isOneWay && { putBack: putBackOf(hostWork) }),
 		canRepeat: true,
-		timeoutMs: scriptMs + longestShutdownMs(services),
+		timeoutMs: scriptMs + longestShutdownMs(services) + (votes ? guardMs : 0),
 	};
 }
 
@@ -89,14 +100,37 @@ function putBackOf({ host, work }: HostWork): PutBack {
 		title: t('Put back the old state of {0}', name),
 		action: { kind: 'node', operation: 'put-back', host, work },
 		command: commandsOn(name, [
+			...(interruptsOnWayBack(work) ? describeGuard(votes) : []),
 			...restore.map(shellCommand),
 			...(access.length > 0 ? [`# ${t('Set the owners and modes in {0}.', `${backupFolder(work)}/access.old`)}`] : []),
 			...undo.map(shellCommand),
 			...services.flatMap(service => restartCommands(service, service.back)),
 		]),
-		...(votes && interruptsOnWayBack(work) && { precheck: votes }),
-		timeoutMs: scriptMs + awaitMs + longestShutdownMs(services),
+		timeoutMs: scriptMs + awaitMs + longestShutdownMs(services) + (votes ? guardMs : 0),
 	};
+}
+
+/** For a person who follows the runbook. */
+function describeGuard(votes: GuardCondition | undefined): string[] {
+	return votes ? [`# ${t('Required: {0}.', conditionInWords(votes))}`] : [];
+}
+
+/** The changes that follow this one before the first wait. */
+export function listChangedAfter(steps: readonly Step[], action: ChangeAction): ChangeAction[] {
+	const later = steps.slice(steps.findIndex(step => step.action === action) + 1);
+	const changes: ChangeAction[] = [];
+	for (const { action: next } of later) {
+		if (next.kind !== 'node' || next.operation !== 'change') {
+			break;
+		}
+		changes.push(next);
+	}
+	return changes;
+}
+
+/** A plain restart leaves nothing to undo. */
+export function hasOldState(work: NodeWork): boolean {
+	return interruptsOnWayBack(work) || work.access.length + work.undo.length > 0;
 }
 
 export function interruptsOnWayBack({ files, services }: NodeWork): boolean {

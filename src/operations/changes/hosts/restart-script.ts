@@ -1,17 +1,15 @@
 import { shellCommand } from '../../../base/shell/shell-command.ts';
 import { leaderScript } from '../../../host/leader.ts';
-import { defaultGraceSeconds, failingGraceSeconds, processes, restartPods } from '../../../host/pod-restart.ts';
+import { defaultGraceSeconds, failingGraceSeconds, restartPods } from '../../../host/pod-restart.ts';
 import { refreshKubelet } from '../../recovery/kubelet-scripts.ts';
 import type { NodeService, NodeWork } from './node-action.ts';
 
-const liveMembersFunction = `live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ]' /proc/$p/status && echo $p; done; }`;
-
 /** Defines `live_members`, which prints the processes that contain a member of etcd, unless they are stopped by a signal. */
-export const liveMembers = `${processes}
-${liveMembersFunction}`;
+const liveMembers = `live_members() { for p in $(pids etcd k3s k3s-server); do grep -qs '^State:.[^TZ]' /proc/$p/status && echo $p; done; }`;
 
 /**
- * Each restart returns once the old process has ended. `--no-block`, because etcd is not ready before there is a quorum.
+ * Each restart returns once the old process has ended. `--no-block`, because etcd is not ready before there is a quorum. The way
+ * back leaves a unit alone that someone has stopped.
  *
  * The processes of a pod are found by its UID, which is in the name of its log folder and in their cgroup. A kubelet that has
  * never reached an API server neither stops a changed pod nor starts the new one, and a failed pod waits up to 5 minutes. A
@@ -24,7 +22,7 @@ ${liveMembersFunction}`;
  * and for two after its own restart. So `end_api_server` ends one that waits for this etcd, and the requests are refused at once.
  */
 const library = `${restartPods}
-${liveMembersFunction}
+${liveMembers}
 await() { left=$(($1 * 2)); shift; until "$@"; do [ $left -gt 0 ] || return 1; left=$((left - 1)); sleep 0.5; done; }
 main_pid() { systemctl show -p MainPID "$1" 2>/dev/null | sed -n 's/^MainPID=\\([1-9].*\\)/\\1/p'; }
 have_ended() { [ -z "$(alive $old)" ]; }
@@ -36,7 +34,9 @@ run_unit() {
 	[ "\${2%.service}" != kubelet ] || refreshed=yes
 	await 120 have_ended || :
 }
-restart_if_down() { systemctl is-active "$1" >/dev/null 2>&1 || run_unit restart "$1"; }
+is_stopped() { [ "$(systemctl is-active "$1" 2>/dev/null)" = inactive ]; }
+restart_unless_stopped() { if is_stopped "$1"; then systemctl daemon-reload; else run_unit restart "$1"; fi; }
+restart_if_down() { systemctl is-active "$1" >/dev/null 2>&1 || restart_unless_stopped "$1"; }
 pod_logs() { ls -d /var/log/pods/*_"$1"_*/*/*.log 2>/dev/null; }
 has_new_log() { pod_logs "$1" | grep -qvxF "$logs"; }
 pod_pids() {
@@ -88,7 +88,7 @@ export function restartFunctions(work: NodeWork): string {
 refreshed= may_refresh=${mayRestartKubelet ? 'yes' : ''}
 etcd_of_api_server=${shellCommand([etcdOfApiServer])}
 restart_new() { ${chain(({ action }) => action)}; }
-restart_old() { ${chain(({ back }) => back)}; }
+restart_old() { ${chain(({ back }) => (back === 'restart' ? 'restart-unless-stopped' : back))}; }
 is_member_healthy() { ${healthCheck(work)}; }`;
 }
 
@@ -98,7 +98,7 @@ export function longestShutdownMs(services: readonly NodeService[]): number {
 	return pods.reduce((sum, { graceSeconds = defaultGraceSeconds }) => sum + 2 * graceSeconds * 1000, 0);
 }
 
-type Verb = NodeService['action'] | NodeService['back'];
+type Verb = NodeService['action'] | NodeService['back'] | 'restart-unless-stopped';
 
 function commandFor(service: NodeService, verb: Verb, { services, hasLinks }: NodeWork): string[] {
 	const { unit = '', pod, worked, keepsManifest, graceSeconds = defaultGraceSeconds } = service;
@@ -116,6 +116,7 @@ function commandFor(service: NodeService, verb: Verb, { services, hasLinks }: No
 		restart: ['run_unit', 'restart', unit],
 		start: ['run_unit', 'start', unit],
 		stop: ['run_unit', 'stop', unit],
+		'restart-unless-stopped': ['restart_unless_stopped', unit],
 		'restart-if-down': ['restart_if_down', unit],
 	};
 	return [shellCommand(words[verb])];

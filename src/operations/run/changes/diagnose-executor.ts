@@ -5,11 +5,13 @@ import { sleep } from '../../../base/node/wait.ts';
 import { compareRuns, readBaseline } from '../../changes/compare-runs.ts';
 import type { Baseline, DiagnoseAction, PlanDiagnosis } from '../../changes/diagnosis-shape.ts';
 import { compareMs, judgeTrial, settleMs } from '../../changes/judge-trial.ts';
-import type { Executor, StepRun } from '../../executor.ts';
+import { Undecided, type Executor, type StepRun } from '../../executor.ts';
 
 /** An older diagnosis is repeated before the first change, because the question can stay open for hours. Quorum default. */
 const freshMs = 45_000;
 const pauseMs = 1000;
+/** The diagnoses end before the time limit of their step, which would count as a failure. */
+const shareOfStep = 0.98;
 
 /** Compares each trial with the diagnosis before it. Tests give it their own clock. */
 export function diagnoseExecutor(
@@ -18,14 +20,17 @@ export function diagnoseExecutor(
 	clock = { now: Date.now, sleep },
 ): Pick<Executor<DiagnoseAction, never>, 'act'> {
 	let baseline: Baseline = planned;
-	const read = async ({ deadline, cancelled }: StepRun): Promise<Run> => {
-		const signal = AbortSignal.any([deadline, cancelled]);
+	const read = async ({ deadline, cancelled }: StepRun, limit = deadline): Promise<Run> => {
+		const signal = AbortSignal.any([limit, deadline, cancelled]);
 		try {
 			const run = await diagnose(signal);
 			// Otherwise, all that has not responded yet would count as down.
 			signal.throwIfAborted();
 			return run;
 		} catch (error) {
+			if (limit !== deadline && limit.aborted) {
+				throw new Undecided(t('The diagnosis after the change had no result in time.'));
+			}
 			throw signal.aborted ? new ExpectedError(t('The diagnosis was stopped before it had a result.')) : error;
 		}
 	};
@@ -42,14 +47,21 @@ export function diagnoseExecutor(
 	};
 	const after = async (mustCure: boolean, step: StepRun): Promise<string> => {
 		const since = clock.now();
+		const limit = AbortSignal.timeout(Math.ceil(step.timeoutMs * shareOfStep));
 		for (;;) {
 			const waitedMs = clock.now() - since;
-			const run = await read(step);
+			const run = await read(step, limit);
 			const tookMs = clock.now() - since - waitedMs;
-			// The time limit of the step would put back even what this diagnosis lets stay.
+			const waited = waitedMs / (runsKubernetes(run, baseline) ? settleMs.kubernetes : settleMs.etcd);
 			const isLast = waitedMs + 2.5 * tookMs > compareMs;
-			const waited = isLast ? 1 : waitedMs / (runsKubernetes(run, baseline) ? settleMs.kubernetes : settleMs.etcd);
-			const { decision, reported } = judgeTrial(compareRuns(baseline, run, mustCure ? fault : undefined), waited);
+			const { decision, reported } = judgeTrial(
+				compareRuns(baseline, run, mustCure ? fault : undefined),
+				waited,
+				isLast,
+			);
+			if (decision === 'ask') {
+				throw new Undecided(reported);
+			}
 			if (decision === 'put-back') {
 				throw new ExpectedError(reported);
 			}

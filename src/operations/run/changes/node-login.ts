@@ -1,11 +1,12 @@
 import { join } from 'node:path';
 import type { Run } from '../../../app/diagnosis.ts';
+import type { SshLogin } from '../../../app/nodes/open-node.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
 import type { Machine } from '../../../host/analysis/machine.ts';
-import { localShell, openRootShell, shellOn, type HostShell } from '../../../host/node/shell.ts';
+import { localShell, openRootShell, type HostShell } from '../../../host/node/shell.ts';
 import { destinationOf, type SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { ChangeTarget } from '../../changes/request.ts';
 
@@ -15,7 +16,8 @@ export interface NodeLogin {
 	/** For a plan. It has the name under which the user's password for it is known. */
 	readonly ssh: SshHost;
 	readonly shell: HostShell;
-	shellWithin(signal: AbortSignal): HostShell;
+	/** With `ssh`, for a session of its own. */
+	readonly login: SshLogin;
 }
 
 /** `name` is that in the report. Throws `ExpectedError` unless the user has given a way to act as root there. */
@@ -57,7 +59,7 @@ export async function logInToNode(
 	const given = isAmbiguous ? { ...login.ssh, name } : login.ssh;
 	const access = { secrets: login.secrets, sharing: join(stateFolder(), 'ssh') };
 	const shell = await openRootShell(given, { ...access, signal });
-	return { machine, ssh: shell.host, shell, shellWithin: limit => shellOn(shell.host, { ...access, signal: limit }) };
+	return { machine, ssh: shell.host, shell, login: { ...login, ssh: shell.host } };
 }
 
 /** A diagnosis without root has seen neither the files nor the data of etcd, so sudo for the change alone would be blind. */
@@ -75,5 +77,5 @@ function logInHere(machine: Machine, signal: AbortSignal): NodeLogin {
 		);
 	}
 	const ssh = { name, destination: name, sudo: false, isLocal: true };
-	return { machine, ssh, shell: localShell(name, signal), shellWithin: limit => localShell(name, limit) };
+	return { machine, ssh, shell: localShell(name, signal), login: { ssh } };
 }

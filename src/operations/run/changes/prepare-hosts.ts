@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { ExpectedError } from '../../../base/errors.ts';
+import { stateFolder } from '../../../base/node/state-folder.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
 import type { SshHost } from '../../../net/ssh/ssh-host.ts';
 import { joinRisks } from '../../changes/effects/edit-effects.ts';
@@ -6,8 +8,12 @@ import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import { listWaysBack } from '../../changes/hosts/node-notes.ts';
 import { trialInStages, trialOf } from '../../changes/hosts/node-steps.ts';
 import type { ChangeContext, PreparedChanges } from '../../changes/request.ts';
+import { describeRisks } from '../../guard/member-start.ts';
+import { countVotes } from '../guard/count-votes.ts';
+import { guardTimeoutMs, readCluster } from '../guard/read-cluster.ts';
+import { guardTrials } from './hosts/guard-plan.ts';
 import { planHostWork, type HostChange, type HostPlanning, type PlannedHost } from './hosts/plan-host-work.ts';
-import { surveyVotes } from './hosts/survey-votes.ts';
+import type { SeenMembers } from './hosts/see-member.ts';
 import { logInToNode, type NodeLogin } from './node-login.ts';
 
 /**
@@ -19,18 +25,17 @@ export async function prepareHostChanges(
 	context: ChangeContext,
 	{ timerSeconds }: { readonly timerSeconds?: number } = {},
 ): Promise<PreparedChanges> {
-	const hosts = openHosts(context, timerSeconds);
+	await using hosts = openHosts(context, timerSeconds);
 	const byHost = [...Map.groupBy(changes, ({ host }) => host)];
 	const planned = await Promise.all(
 		byHost.map(async ([name, own]) => planHostWork(await hosts.logIn(name), own, hosts.planning)),
 	);
-	const groups = groupIntoTrials(planned);
-	assertVotes(groups);
+	const groups = await guardTrials(groupIntoTrials(planned), hosts.planning);
 	return {
 		trials: groups.map(trialOf),
 		hosts: await hosts.list(),
 		...describePlanned(
-			planned,
+			groups.flat(),
 			context,
 			planned.flatMap(({ effects }) => effects?.upgradeNotes ?? []),
 		),
@@ -45,7 +50,7 @@ export interface StagedHost {
 
 /** `prepareHostChanges` with one trial for each host, whatever its state. The leader of etcd has the last. */
 export async function prepareStages(staged: readonly StagedHost[], context: ChangeContext): Promise<PreparedChanges> {
-	const hosts = openHosts(context, undefined);
+	await using hosts = openHosts(context, undefined);
 	const planStages = async ({ host, stages }: StagedHost): Promise<PlannedHost[]> => {
 		const planned: PlannedHost[] = [];
 		for (const [index, changes] of stages.entries()) {
@@ -56,8 +61,8 @@ export async function prepareStages(staged: readonly StagedHost[], context: Chan
 		return planned;
 	};
 	const leads = (planned: readonly PlannedHost[]): number => Number(planned.some(({ isLeader }) => isLeader));
-	const groups = (await Promise.all(staged.map(planStages))).toSorted((a, b) => leads(a) - leads(b));
-	assertVotes(groups);
+	const ordered = (await Promise.all(staged.map(planStages))).toSorted((a, b) => leads(a) - leads(b));
+	const groups = await guardTrials(ordered, hosts.planning);
 	return {
 		trials: groups.map(trialInStages),
 		hosts: await hosts.list(),
@@ -71,6 +76,7 @@ function describePlanned(
 	upgradeNotes: readonly string[] = [],
 ): Omit<PreparedChanges, 'trials' | 'hosts'> {
 	const effects = planned.flatMap(each => each.effects ?? []);
+	const ofGuard = planned.map(({ risks = [] }) => describeRisks(risks));
 	// The summary of a plan shows only its first notes.
 	const notes = [
 		...effects.flatMap(each => each.notes),
@@ -81,13 +87,13 @@ function describePlanned(
 	return {
 		diffs: planned.flatMap(({ diffs }) => diffs),
 		notes: [...new Set(notes)],
-		...joinRisks(effects),
+		...joinRisks([...ofGuard, ...effects]),
 		lowersSecurity: effects.some(each => each.lowersSecurity),
 		ofUndo: joinRisks(effects.map(each => each.ofUndo)),
 	};
 }
 
-interface OpenHosts {
+interface OpenHosts extends AsyncDisposable {
 	readonly planning: HostPlanning;
 	logIn(name: string): Promise<NodeLogin>;
 	/** Those to which a login has worked. */
@@ -105,13 +111,29 @@ function openHosts(context: ChangeContext, timerSeconds: number | undefined): Op
 	const withMember = machinesOf(run.collected.facts.hosts ?? []).filter(
 		({ state }) => memberComponents(state).length > 0,
 	);
-	const planning: HostPlanning = {
-		...context,
-		timerSeconds,
-		surveyVotes: async login =>
-			surveyVotes(login, await reached(withMember.map(({ name }) => logIn(name))), run, signal),
+	let seen: Promise<SeenMembers> | undefined;
+	const readMembers = async (): Promise<SeenMembers> => {
+		const members = (await reached(withMember.map(({ name }) => logIn(name)))).map(({ login }) => login);
+		const given = {
+			logins: members,
+			timeoutMs: target.timeoutMs ?? guardTimeoutMs,
+			sharing: join(stateFolder(), 'ssh'),
+		};
+		const cluster = await readCluster(given, signal);
+		return { cluster, votes: await countVotes(cluster) };
 	};
-	return { planning, logIn, list: async () => (await reached([...logins.values()])).map(({ ssh }) => ssh) };
+	return {
+		planning: { ...context, timerSeconds, seeMembers: () => (seen ??= readMembers()) },
+		logIn,
+		list: async () => (await reached([...logins.values()])).map(({ ssh }) => ssh),
+		async [Symbol.asyncDispose]() {
+			// Those who waited for it have its error.
+			const [read] = await Promise.allSettled(seen ? [seen] : []);
+			if (read?.status === 'fulfilled') {
+				read.value.cluster[Symbol.dispose]();
+			}
+		},
+	};
 }
 
 /** The member of a host that cannot be reached is asked over its client port. */
@@ -129,13 +151,4 @@ function groupIntoTrials(planned: readonly PlannedHost[]): PlannedHost[][] {
 	const down = planned.filter(({ isDown }) => isDown).toSorted((a, b) => Number(b.isRunning) - Number(a.isRunning));
 	const working = planned.filter(({ isDown }) => !isDown).toSorted((a, b) => Number(a.isLeader) - Number(b.isLeader));
 	return [...(down.length > 0 ? [down] : []), ...working.map(host => [host])];
-}
-
-/** If the plan first repairs a member, only the count before each later step can tell. */
-function assertVotes(groups: readonly (readonly PlannedHost[])[]): void {
-	const all = groups.flat();
-	const obstacle = all.find(({ voteObstacle }) => voteObstacle !== undefined)?.voteObstacle;
-	if (obstacle !== undefined && !all.some(({ isDown, work }) => isDown && work.member)) {
-		throw new ExpectedError(obstacle);
-	}
 }

@@ -8,7 +8,7 @@ import { addStoredMembers } from '../../../host/state/stored-members.ts';
 import { findMachine, type EditedHost, type FileEdit } from '../../changes/edited-host.ts';
 import { judgeEdits, type EditEffects } from '../../changes/effects/edit-effects.ts';
 import { changesPodSettings } from '../../changes/hosts/member-effects.ts';
-import { findFormerQuota } from '../../changes/lasting-etcd.ts';
+import { findFormerQuota, onlyRaisesQuota } from '../../changes/lasting-etcd.ts';
 import { findLastingChange } from '../../changes/lasting-settings.ts';
 import { lintEdit } from '../../changes/lint-edit.ts';
 
@@ -20,6 +20,7 @@ export interface EditReview {
 	readonly replacesPods: boolean;
 	/** etcd's old space quota, if the edits raise it. */
 	readonly formerQuotaBytes?: number;
+	readonly onlyRaisesQuota: boolean;
 }
 
 /** Reads the host as it would be after the edits. Throws `ExpectedError` for a fatal error, and for what the old files cannot undo. */
@@ -47,6 +48,7 @@ export async function reviewEdits(
 		effects,
 		setup: after,
 		replacesPods: changesPodSettings(before, after),
+		onlyRaisesQuota: onlyRaisesQuota(edited),
 		...(formerQuotaBytes !== undefined && { formerQuotaBytes }),
 	};
 }

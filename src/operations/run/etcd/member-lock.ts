@@ -7,7 +7,7 @@ import { accessOf, type Secrets } from '../../../connect/connect.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
 import type { Connection } from '../../../etcd/connection/connection.ts';
 import { liveMembers } from '../../cluster-state.ts';
-import type { Plan } from '../../plan.ts';
+import type { PlanCluster } from '../../plan.ts';
 import { readClusterState } from '../cluster-state.ts';
 import { ClusterBusy } from '../plan-lock.ts';
 import { changingPaths } from './changing-calls.ts';
@@ -17,17 +17,17 @@ import { ClusterClient } from './executor.ts';
 export const memberLockKey = 'quorum/member-change';
 
 /** Quorum defaults. */
-const leaseSeconds = 15;
+export const leaseSeconds = 15;
 const renewMs = 3000;
 const callMs = 3000;
 const roomBytes = 64 * 1024;
 
 /**
- * Allows one change of members at a time, also from other machines: a key with a short lease. Returns a function that releases
+ * Allows one change of members, or one restart of a voter, at a time, also from other machines: a key with a short lease. Returns a function that releases
  * it. Throws `ClusterBusy` if another plan holds it. If etcd takes no writes, the plan goes on without it.
  */
 export async function lockMembers(
-	plan: Plan,
+	plan: { readonly id: string; readonly cluster: Pick<PlanCluster, 'id'> },
 	endpoint: string,
 	connection: Connection,
 	secrets: Secrets,
@@ -58,14 +58,14 @@ export async function lockMembers(
 	const own = `${plan.id} on ${hostname()}`;
 	let holder = await send(takeCall(own, lease, 0));
 	if (holder?.name.startsWith(`${plan.id} `)) {
-		// An earlier run of this plan was killed.
+		// It is that of an earlier step, or of a run of this plan that was killed.
 		holder = await send(takeCall(own, lease, holder.revision));
 	}
 	if (holder) {
 		await revoke();
 		throw new ClusterBusy(
 			t(
-				'Another plan is changing the members of this cluster: {0}. No changes were made. Create a new plan when it has ended. If it was killed, its lock ends within {1} s.',
+				'Another plan is changing or restarting the members of this cluster: {0}. No changes were made. Create a new plan when it has ended. If it was killed, its lock ends within {1} s.',
 				plain(holder.name, 200),
 				leaseSeconds,
 			),

@@ -21,10 +21,13 @@ import {
 	type HostCertificate,
 	type RecoveryHost,
 } from '../../recovery/assessment.ts';
+import { decide } from '../../recovery/decide.ts';
 import { askMembers, askUnreadHosts, type KnownMember } from './ask-members.ts';
 import { findOpenPeers } from './ask-peer-ports.ts';
 import { withComparedContent } from './compare-copies.ts';
 import { copySqlite } from './copy-sqlite.ts';
+import { withLostEntries } from './lost-entries.ts';
+import { withOwnKeys } from './own-keys.ts';
 import { readServerTokens } from './server-tokens.ts';
 
 export interface AssessHost {
@@ -33,6 +36,8 @@ export interface AssessHost {
 	readonly access?: Access | undefined;
 	/** The members that the caller knows. Without them, only the files of another host show which one runs on a host. */
 	readonly members?: readonly KnownMember[];
+	/** By the name of a host: read it as if the files at these paths had these texts. */
+	readonly texts?: ReadonlyMap<string, ReadonlyMap<string, string>>;
 	progress(host: string, message: string): void;
 }
 
@@ -64,7 +69,7 @@ export async function assess(
 		try {
 			face.progress(host.name, t('detecting how etcd runs'));
 			const shell = await openRootShell(host.ssh, { secrets: secrets[host.name], signal, sharing });
-			const look = await lookAtHost(shell, host);
+			const look = await lookAtHost(shell, host, face.texts?.get(host.name));
 			shells.set(host.name, shell);
 			const { hasExactDatabase, ...member } = await assessMember(shell, look, join(copies, host.name), face);
 			const sqlite = look.state?.datastore === 'sqlite' ? look.state.sqlite : undefined;
@@ -99,6 +104,14 @@ export async function assess(
 		isAssessed(each) && tried.length > 0 ? { ...each, openPeers: tried } : each,
 	);
 	return askUnreadHosts(assessments, face.members ?? [], face.access, signal);
+}
+
+/** `assess`, with the keys that each way would lose. */
+export async function assessWithLosses(...args: Parameters<typeof assess>): Promise<Assessment[]> {
+	const [, , , { signal }] = args;
+	const seen = await assess(...args);
+	const first = decide(seen);
+	return withOwnKeys(await withLostEntries(seen, first, signal), first, signal);
 }
 
 type MemberFiles = Omit<Assessed, 'host'> & {

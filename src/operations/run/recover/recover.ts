@@ -26,11 +26,11 @@ import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
 import { isOfOtherCluster } from '../../../storage/analysis/disk-comparison.ts';
 import { identityOfSnapshot, type SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
 import { allJournals } from '../plans.ts';
-import { assess, type AssessHost } from './assess.ts';
+import { assessWithLosses, type AssessHost } from './assess.ts';
 import { compareWithPresent } from './changes-since.ts';
 import { clusterIdOf, configuredId } from './cluster-ids.ts';
-import { unappliedWrites, withLostEntries } from './lost-entries.ts';
-import { withKeysSince, withOwnKeys } from './own-keys.ts';
+import { unappliedWrites } from './lost-entries.ts';
+import { withKeysSince } from './own-keys.ts';
 import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 import { verifiedFile } from './restorable-file.ts';
 import { withSnapshotMembers } from './snapshot-members.ts';
@@ -61,9 +61,7 @@ export async function survey({ hosts, secrets }: HostsFile, face: AssessHost, fo
 	const takenAt = Date.now();
 	const id = `${new Date(takenAt).toISOString().replace(/[-:]|\..*/g, '')}-recover`;
 	const folders = { copies: join(folder, 'recovery', id), sharing: join(folder, 'ssh') };
-	const seen = await assess(hosts, secrets, folders, face);
-	const first = decide(seen);
-	const assessments = await withOwnKeys(await withLostEntries(seen, first, face.signal), first, face.signal);
+	const assessments = await assessWithLosses(hosts, secrets, folders, face);
 	const decision = decide(assessments);
 	const { identity } = decision.comparison;
 	const saved = (await readCatalogue(folder)).filter(

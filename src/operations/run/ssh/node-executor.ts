@@ -1,96 +1,161 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { withoutSecretsIn } from '../../../base/secrets.ts';
-import { shellOn, type HostShell } from '../../../host/node/shell.ts';
-import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
+import { readHostState } from '../../../host/node/read-state.ts';
+import { lookMs, shellOn, type HostShell } from '../../../host/node/shell.ts';
+import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
 import { outputOf, type Ran } from '../../../net/ssh/ssh.ts';
 import {
 	changeScript,
+	haltedFolder,
+	haltScript,
 	keepScript,
 	putBackScript,
 	refusals,
 	stateScript,
 	type WorkState,
 } from '../../changes/hosts/change-script.ts';
+import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import {
+	backupFolder,
 	savedFilesFolder,
-	type NewText,
+	type ChangeAction,
+	type GuardCondition,
 	type NodeAction,
 	type NodeService,
 	type NodeWork,
-	type VoteCondition,
 } from '../../changes/hosts/node-action.ts';
 import { minutesOf } from '../../changes/hosts/node-notes.ts';
-import { interruptsOnWayBack } from '../../changes/hosts/node-steps.ts';
+import { interruptsOnWayBack, listChangedAfter } from '../../changes/hosts/node-steps.ts';
 import { errorOf } from '../../changes/hosts/script-error.ts';
-import type { Executor, StepRun } from '../../executor.ts';
+import { NothingChanged, PlanOutdated, type Executor, type StepRun } from '../../executor.ts';
+import { startOf, StartRefused, type MemberStart } from '../../guard/member-start.ts';
+import type { Plan } from '../../plan.ts';
 import type { HostScript } from '../../recovery/host-script.ts';
 import { awaitStart } from '../changes/hosts/await-start.ts';
-import { askForVoteObstacle, type OpenShell } from '../changes/hosts/count-votes.ts';
 import { changedMeanwhile, completeText } from '../changes/hosts/new-texts.ts';
+import { readOldTexts } from '../changes/hosts/old-texts.ts';
+import type { GuardRun } from '../guard/assess-start.ts';
+import { guardTimeoutMs, type GuardHosts, type MemberHost } from '../guard/read-cluster.ts';
 import { findPlanHost } from './ssh-executor.ts';
+import { StepGuard } from './step-guard.ts';
 
 interface Job {
+	readonly plan: Plan;
 	readonly work: NodeWork;
 	readonly shell: HostShell;
-	readonly open: OpenShell;
 	readonly run: StepRun;
+	readonly guard: StepGuard;
+	/** Gets the name of a host in the plan. */
+	open(host: string): HostShell;
 }
 
-/** Changes the hosts of the plan, and puts them back. Only the plan runner may use it. */
+/** Changes the hosts of the plan, and puts them back. Each start of etcd first passes the guard. Only the plan runner may use it. */
 export function nodeExecutor(
-	hosts: readonly SshHost[],
+	plan: Plan,
 	secrets: Readonly<Record<string, HostSecrets>>,
 	sharing: string,
-): Executor<NodeAction, VoteCondition> {
-	const open: OpenShell = (host, signal) =>
-		shellOn(findPlanHost(hosts, host), { secrets: secrets[host], signal, sharing });
+): Executor<NodeAction, GuardCondition> {
+	const { hosts = [], diagnosis } = plan;
+	const hostsOf = ({ own, others }: GuardCondition): GuardHosts => ({
+		logins: [own, ...others].map(({ host }) => ({
+			ssh: findPlanHost(hosts, host),
+			secrets: secrets[host],
+			unit: diagnosis?.route.logins?.find(({ ssh }) => ssh.name === host)?.unit,
+		})),
+		timeoutMs: diagnosis?.route.timeoutMs ?? guardTimeoutMs,
+		sharing,
+	});
+	const guard = new StepGuard(plan.id, hostsOf);
 	return {
 		act: async (action, run) => {
-			const job = { work: action.work, shell: open(action.host, run.deadline), open, run };
+			const open = (host: string): HostShell =>
+				shellOn(findPlanHost(hosts, host), { secrets: secrets[host], signal: run.deadline, sharing });
+			const job = { plan, work: action.work, shell: open(action.host), open, run, guard };
 			switch (action.operation) {
 				case 'change':
-					return change(job, action.texts);
+					return change(job, action);
 				case 'await':
 					return awaitChange(job);
 				case 'keep':
 					return keep(job);
 				case 'put-back':
-					return putBack(job);
+					return putBack(job, action.wasMade === true);
 			}
 		},
-		ask: async (condition, { deadline }) => {
-			const obstacle = await askForVoteObstacle(condition, open, deadline);
-			return { holds: obstacle === undefined, reported: obstacle ?? t('The quorum does not depend on this member.') };
+		// For a step that is no work on a node. Before such work, a plan of version 0.5 asks only for the votes.
+		ask: async (condition, run) => {
+			const start = startOf(condition, new Map(), condition.isIndirect ? 'forward' : 'stop');
+			await untilCancelled(run, guardRun => guard.demand(condition, async () => [start], guardRun));
+			return { holds: true, reported: t('etcd on {0} may start.', condition.name) };
 		},
+		close: () => guard.close(),
 	};
 }
 
+/** The guard only reads, so the user can cancel it. */
+async function untilCancelled(run: StepRun, work: (run: GuardRun) => Promise<void>): Promise<void> {
+	const signal = AbortSignal.any([run.deadline, run.cancelled]);
+	try {
+		await work({ signal, tell: message => run.tell(message) });
+		signal.throwIfAborted();
+	} catch (error) {
+		throw signal.aborted ? new ExpectedError(t('Canceled before this step.')) : error;
+	}
+}
+
 /** A resumed plan finds the change made, half made, or put back by the timer. */
-async function change(job: Job, texts: readonly NewText[]): Promise<undefined> {
-	const { work, shell } = job;
-	const { state } = await readState(job);
-	if (state === 'applied' || state === 'kept') {
+async function change(job: Job, action: ChangeAction): Promise<undefined> {
+	const { work } = job;
+	const found = await readState(job).catch(asUnchanged);
+	if (found.state === 'applied' || found.state === 'kept') {
 		return;
 	}
-	if (state === 'begun') {
-		await restore(job);
+	if (found.state === 'begun') {
+		await restore(job, found);
 	}
-	const real = await Promise.all(texts.map(text => completeText(shell, work, text)));
+	const real = await prepareChange(job, action).catch(asUnchanged);
 	const stdin = real.map(text => `${Buffer.from(text).toString('base64')}\n`).join('');
 	const ran = await runWork(job, { ...changeScript(work), stdin });
 	if (ran.code === refusals.changed) {
-		throw changedMeanwhile(ran.stdout.trim(), work.name);
+		asUnchanged(changedMeanwhile(ran.stdout.trim(), work.name));
 	}
 	if (ran.code === refusals.notSaved) {
-		throw new ExpectedError(
+		throw new NothingChanged(
 			t('Nothing was changed on {0}, because a file could not be written: {1}', work.name, errorOf(ran)),
 		);
 	}
 	if (ran.code === refusals.failed) {
-		throw new ExpectedError(t('The change failed on {0}, which has its old state again: {1}', work.name, errorOf(ran)));
+		throw new NothingChanged(
+			t('The change failed on {0}, which has its old state again: {1}', work.name, errorOf(ran)),
+		);
 	}
 	outputOf(work.name, ran);
+}
+
+function asUnchanged(error: unknown): never {
+	throw error instanceof ExpectedError ? new NothingChanged(error.message, { next: error.next }) : error;
+}
+
+/** Returns the real texts, once the guard has passed them. */
+async function prepareChange({ plan, run, guard, open }: Job, action: ChangeAction): Promise<string[]> {
+	const readTexts = ({ host, work, texts }: ChangeAction): Promise<string[]> =>
+		Promise.all(texts.map(text => completeText(open(host), work, text)));
+	const toStart = (votes: GuardCondition, { texts }: ChangeAction, real: readonly string[]): MemberStart =>
+		startOf(votes, new Map(texts.map(({ path }, index) => [path, real[index] ?? ''])), 'forward');
+	const real = await readTexts(action);
+	const { votes } = action.work;
+	if (votes) {
+		const listStarts = async (): Promise<[MemberStart, ...MemberStart[]]> => {
+			const later: MemberStart[] = [];
+			for (const other of listChangedAfter(plan.steps, action)) {
+				later.push(...(other.work.votes ? [toStart(other.work.votes, other, await readTexts(other))] : []));
+			}
+			return [toStart(votes, action, real), ...later];
+		};
+		await untilCancelled(run, guardRun => guard.demand(votes, listStarts, guardRun));
+	}
+	return real;
 }
 
 async function awaitChange(job: Job): Promise<string | undefined> {
@@ -99,7 +164,27 @@ async function awaitChange(job: Job): Promise<string | undefined> {
 	if (state !== 'applied' && state !== 'kept') {
 		throw alreadyPutBack(work);
 	}
-	return awaitStart(work.services, { shell, work, since, signal: run.cancelled, tell: message => run.tell(message) });
+	const tell = (message: string): void => run.tell(message);
+	const failure = await awaitStart(work.services, { shell, work, since, signal: run.cancelled, tell });
+	await haltIfDifferent(job);
+	return failure;
+}
+
+/** A member that serves other data than the rest does harm with each read, so it is stopped again. */
+async function haltIfDifferent(job: Job): Promise<void> {
+	const { work, shell, run, guard } = job;
+	const differences = work.votes ? await guard.findDifference(work.votes, run.deadline) : [];
+	if (differences.length === 0) {
+		return;
+	}
+	const unit = work.services.find(({ component }) => component === 'etcd')?.unit;
+	const members = memberComponents(await readHostState(shell, { timeoutMs: lookMs, unit }));
+	for (const member of members) {
+		outputOf(work.name, await runWork(job, haltScript(work, member)));
+	}
+	const moved = members.some(one => !one.unit) ? [t('Its manifest is now in {0}.', haltedFolder(work))] : [];
+	const halted = t('etcd on {0} had other data than the rest after its start, so Quorum has stopped it.', work.name);
+	throw new ExpectedError([halted, ...moved, ...differences].join('\n'));
 }
 
 async function keep(job: Job): Promise<undefined> {
@@ -117,26 +202,62 @@ function alreadyPutBack({ name }: NodeWork): ExpectedError {
 }
 
 /** It does not end when the user cancels, because that is a reason to put back. */
-async function putBack(job: Job): Promise<string | undefined> {
-	const { work, shell, open, run } = job;
-	const { state } = await readState(job).catch((error: unknown) => Promise.reject(withTimer(error, work)));
-	if (state === 'none') {
-		return undefined;
+async function putBack(job: Job, wasMade: boolean): Promise<string | undefined> {
+	const { work, shell, run } = job;
+	const found = await readState(job).catch((error: unknown) => Promise.reject(withTimer(error, work)));
+	if (found.state === 'none' && wasMade) {
+		throw new PlanOutdated(t('{0} is gone from {1}, so nothing was put back.', backupFolder(work), work.name));
 	}
-	if (state !== 'undone') {
-		// Another member can have failed since the change. That is also a reason for which the plan puts back.
-		const votes = interruptsOnWayBack(work) ? work.votes : undefined;
-		const obstacle = votes && (await askForVoteObstacle(votes, open, run.deadline));
-		if (obstacle !== undefined) {
-			throw new ExpectedError(obstacle);
-		}
-		await restore(job);
+	if (found.state === 'none') {
+		return t('Nothing had been changed on {0}.', work.name);
 	}
+	if (found.state !== 'undone') {
+		await restore(job, found);
+	}
+	const isLeftStopped = ({ unit = '', back }: NodeService): boolean =>
+		back.startsWith('restart') && found.stopped.includes(unit);
 	const awaited = work.services
-		.filter(({ worked }) => worked)
+		.filter(service => service.worked && !isLeftStopped(service))
 		.map((service): NodeService => ({ ...service, action: service.back === 'restart' ? 'restart' : 'none' }));
 	const { since } = await readState(job);
-	return awaitStart(awaited, { shell, work, since, signal: run.deadline, tell: message => run.tell(message) });
+	const failure = await awaitStart(awaited, {
+		shell,
+		work,
+		since,
+		signal: run.deadline,
+		tell: message => run.tell(message),
+	});
+	if (awaited.some(({ component }) => component === work.member?.component)) {
+		await haltIfDifferent(job);
+	}
+	const sentences = [
+		...(found.state === 'undone' ? [t('{0} had already put its old state back.', work.name)] : []),
+		...work.services.filter(isLeftStopped).map(({ unit = '' }) => t('{0} is stopped, and was not started.', unit)),
+		...(failure === undefined ? [] : [failure]),
+	];
+	return sentences.join(' ') || undefined;
+}
+
+/** The way back is judged like the way there. After a refusal, the timer must not take it either. */
+async function guardWayBack(job: Job, { stopped }: FoundState): Promise<void> {
+	const { work, run, guard } = job;
+	const { votes, member, services } = work;
+	if (!votes || votes.isIndirect || !interruptsOnWayBack(work)) {
+		return;
+	}
+	const own = services.find(({ component }) => component === member?.component);
+	const staysStopped = own?.back === 'stop' || stopped.includes(own?.unit ?? '');
+	const listStarts = async (host: MemberHost): Promise<[MemberStart]> => [
+		staysStopped ? startOf(votes, new Map(), 'stop') : startOf(votes, await readOldTexts(host, work), 'back'),
+	];
+	try {
+		await guard.demand(votes, listStarts, { signal: run.deadline, tell: message => run.tell(message) });
+	} catch (error) {
+		if (error instanceof StartRefused) {
+			await runWork(job, keepScript(work));
+		}
+		throw error;
+	}
 }
 
 function withTimer(error: unknown, { name, timerSeconds, member }: NodeWork): unknown {
@@ -152,11 +273,12 @@ function withTimer(error: unknown, { name, timerSeconds, member }: NodeWork): un
 	return new ExpectedError(sentences.filter(Boolean).join(' '));
 }
 
-async function restore(job: Job): Promise<void> {
+async function restore(job: Job, found: FoundState): Promise<void> {
 	const { work } = job;
+	await guardWayBack(job, found);
 	const ran = await runWork(job, putBackScript(work));
 	if (ran.code === refusals.changed) {
-		throw new ExpectedError(
+		throw new PlanOutdated(
 			t(
 				'{0} on {1} has changed since Quorum wrote it, so nothing was put back. The old files are in {2}.',
 				ran.stdout.trim(),
@@ -166,7 +288,7 @@ async function restore(job: Job): Promise<void> {
 		);
 	}
 	if (ran.code === refusals.quota) {
-		throw new ExpectedError(
+		throw new PlanOutdated(
 			t(
 				'The database on {0} is larger than its old space quota, so nothing was put back. Edit the file instead, and keep the new quota.',
 				work.name,
@@ -176,16 +298,24 @@ async function restore(job: Job): Promise<void> {
 	outputOf(work.name, ran);
 }
 
-async function readState(job: Job): Promise<{ state: WorkState; since: number }> {
-	const [state, seconds] = outputOf(job.work.name, await runWork(job, stateScript(job.work))).split('\n');
+interface FoundState {
+	readonly state: WorkState;
+	/** The last restart, by the clock of the host. */
+	readonly since: number;
+	/** The units of the work that someone has stopped. The way back does not start them. */
+	readonly stopped: readonly string[];
+}
+
+async function readState(job: Job): Promise<FoundState> {
+	const [state, seconds, ...units] = outputOf(job.work.name, await runWork(job, stateScript(job.work))).split('\n');
 	const known = (['none', 'applied', 'kept', 'undone'] as const).find(each => each === state);
-	return { state: known ?? 'begun', since: Number(seconds) * 1000 };
+	return { state: known ?? 'begun', since: Number(seconds) * 1000, stopped: units.filter(Boolean) };
 }
 
 async function runWork({ shell, work }: Job, { argv, stdin }: HostScript): Promise<Ran> {
 	const ran = await shell.run(argv, { stdin });
 	if (ran.code === refusals.otherHost) {
-		throw new ExpectedError(t('{0} is not the host for which the plan was made.', work.name));
+		throw new NothingChanged(t('{0} is not the host for which the plan was made, or has rebooted since.', work.name));
 	}
 	return { ...ran, stderr: withoutSecretsIn(ran.stderr) };
 }

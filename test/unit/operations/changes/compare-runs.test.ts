@@ -1,9 +1,11 @@
 // The runs are recordings of one kubeadm cluster. The clock is a double.
 import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
 import { findChanges } from '../../../../src/model/changes/find-changes.ts';
 import { clusterOfRun } from '../../../../src/operations/changes/cluster-of-run.ts';
-import { compareRuns, faultOf, readBaseline } from '../../../../src/operations/changes/compare-runs.ts';
+import { compareRuns, faultOf, listErrors, readBaseline } from '../../../../src/operations/changes/compare-runs.ts';
 import { judgeTrial } from '../../../../src/operations/changes/judge-trial.ts';
+import { Undecided } from '../../../../src/operations/executor.ts';
 import { isCluster } from '../../../../src/operations/plan.ts';
 import { diagnoseExecutor } from '../../../../src/operations/run/changes/diagnose-executor.ts';
 import { findComponent, judgeRecorded } from '../../../support/judged-drills.ts';
@@ -14,22 +16,27 @@ function runOf(name: string, edit?: (facts) => unknown) {
 }
 
 /** The last run repeats. */
-async function compare(before, after, { cures = false, when = 'after', ageMs = 0, takesMs = 10_000 } = {}) {
+async function compare(
+	before,
+	after,
+	{ cures = false, when = 'after', ageMs = 0, takesMs = 10_000, timeoutMs = 150_000 } = {},
+) {
 	const baseline = readBaseline(before);
 	let [now, count] = [baseline.at + ageMs, 0];
-	const diagnose = async () => {
+	const diagnose = async signal => {
 		now += takesMs;
+		if (after.length === 0) await setTimeout(10_000, undefined, { signal });
 		return after[Math.min(count++, after.length - 1)];
 	};
 	const fault = cures && faultOf(before.causes[0], findChanges(before.causes[0].steps));
 	const clock = { now: () => now, sleep: async () => undefined };
 	const { signal } = new AbortController();
-	const step = { deadline: signal, cancelled: signal, timeoutMs: 0, tell: () => undefined };
+	const step = { deadline: signal, cancelled: signal, timeoutMs, tell: () => undefined };
 	const result = await diagnoseExecutor({ route: {}, baseline, ...(fault && { fault }) }, diagnose, clock)
 		.act({ kind: 'diagnose', when, mustCure: true }, step)
 		.then(
 			reported => ({ isKept: true, reported }),
-			error => ({ isKept: false, reported: error.message }),
+			error => ({ isKept: false, reported: error.message, isUndecided: error instanceof Undecided }),
 		);
 	return { ...result, count };
 }
@@ -94,6 +101,21 @@ describe('The diagnosis after a change', function () {
 		assert.equal((await compare(wrongFlag, [wrongFlag], { cures: true, takesMs: 45_000 })).count, 2);
 	});
 
+	it('leaves the decision to the user if the diagnosis is only slow', async () => {
+		assert.equal((await compare(healthy, [], { timeoutMs: 20 })).isUndecided, true);
+		const duringRestart = await compare(healthy, [runOf('nodes/wal')], { takesMs: 80_000 });
+		assert.deepEqual([duringRestart.isUndecided, duringRestart.count], [true, 1]);
+		assert.equal((await compare(healthy, [runOf('nodes/wal')])).isUndecided, false);
+	});
+
+	it('takes the same error of the same component for the same fault, whatever is proposed for it now', () => {
+		const changes = findChanges(wrongFlag.causes[0].steps);
+		const fault = { ...faultOf(wrongFlag.causes[0], []), errors: listErrors(wrongFlag, changes) };
+		const decide = after => judgeTrial(compareRuns(readBaseline(wrongFlag), after, fault), 1).decision;
+		assert.equal(compareRuns(readBaseline(wrongFlag), wrongFlag, fault).uncured, undefined);
+		assert.deepEqual([decide(wrongFlag), decide(runOf('nodes/file-missing'))], ['put-back', 'keep']);
+	});
+
 	it('does not blame the repair of the controller manager for the status that it brings up to date', () => {
 		const lostAfter = (edit: (lease) => unknown) => {
 			const before = runOf('kubeadm-2-004/ssh', facts => facts.leases.objects.forEach(edit));
@@ -112,10 +134,10 @@ describe('The diagnosis after a change', function () {
 
 	it('does not take a host that cannot be read for one that works', async () => {
 		const failure = { message: 'No route to host.', isUnreachable: true };
-		const { isKept, reported } = await compare(healthy, [
+		const { isUndecided, reported } = await compare(healthy, [
 			runOf('nodes/healthy', facts => (facts.hosts = [{ name: 'cp3', failure }])),
 		]);
-		assert.equal(isKept, false);
+		assert.equal(isUndecided, true);
 		assert.match(reported, /could not be checked after it: containerd on cp3/);
 	});
 

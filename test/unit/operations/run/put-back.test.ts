@@ -4,6 +4,7 @@ import { ExpectedError } from '../../../../src/base/errors.ts';
 import { stepsOfTrials } from '../../../../src/operations/changes/trial-steps.ts';
 import { describeTrialStop } from '../../../../src/operations/changes/trial-stop.ts';
 import { canUndo, planUndo } from '../../../../src/operations/changes/undo-plan.ts';
+import { NothingChanged, Undecided } from '../../../../src/operations/executor.ts';
 import { executePlan, resumePlan } from '../../../../src/operations/run/execute-plan.ts';
 import { journalOf } from '../../../../src/operations/run/plans.ts';
 import { findUnfinishedPlan } from '../../../../src/operations/run/unfinished-plans.ts';
@@ -40,7 +41,7 @@ describe('A plan of changes', () => {
 		);
 
 	/** `on` has what happens at a call, by its name. */
-	async function run(plan, on: Record<string, (abort: AbortController) => unknown> = {}) {
+	async function run(plan, on: Record<string, (abort: AbortController) => unknown> = {}, answers = {}) {
 		const { did, executors } = notedExecutors(revision => revision !== 0);
 		const abort = new AbortController();
 		const note = async (name: string) => {
@@ -54,7 +55,7 @@ describe('A plan of changes', () => {
 			diagnose: { act: ({ when, mustCure }) => note(mustCure ? 'last' : when) },
 		};
 		const runner = { connection: unlocked, secrets: {}, folder, executors: own };
-		const end = await executePlan(plan, runner, yesHost({ signal: abort.signal })).catch(error => error);
+		const end = await executePlan(plan, runner, yesHost({ signal: abort.signal, ...answers })).catch(error => error);
 		return { end, did, runner, journal: await journalOf(plan.id, folder) };
 	}
 	const failing = (message: string) => () => {
@@ -65,6 +66,28 @@ describe('A plan of changes', () => {
 		const { end, did } = await run(twoTrials());
 		assert.deepEqual(end, { outcome: 'completed' });
 		assert.deepEqual(did, ['before', 'a', 'after', 'keep a', 'b', 'c', 'last', 'keep b', 'keep c']);
+	});
+
+	it('lets the user decide after a diagnosis without a result, and without a user neither confirms nor puts back', async () => {
+		const slow = () => {
+			throw new Undecided('No result.');
+		};
+		const callsAfter = async (askToKeep?) => {
+			const plan = { ...planWith({ steps: [change('a')], keep: [keep('a')] }), id: `slow-${await askToKeep?.()}` };
+			const { end, did } = await run(plan, { last: slow }, { askToKeep });
+			return [end.outcome, end.isUndecided, ...did.slice(3)];
+		};
+		assert.deepEqual(await callsAfter(async () => true), ['completed', undefined, 'keep a']);
+		assert.deepEqual(await callsAfter(async () => false), ['put-back', undefined, 'undo a']);
+		assert.deepEqual(await callsAfter(), ['put-back', true]);
+	});
+
+	it('puts nothing back if a step has changed nothing', async () => {
+		const refuse = () => {
+			throw new NothingChanged('A colleague has edited the file.');
+		};
+		const { end, did, journal } = await run(twoTrials(), { a: refuse });
+		assert.deepEqual([did, end.restored, canUndo(journal)], [['before', 'a'], 0, false]);
 	});
 
 	it('puts back only the trial that got worse, in reverse, and cannot be resumed', async () => {

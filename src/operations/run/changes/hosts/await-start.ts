@@ -2,6 +2,7 @@ import { ExpectedError } from '../../../../base/errors.ts';
 import { t } from '../../../../base/localize.ts';
 import { sleep } from '../../../../base/node/wait.ts';
 import { componentIn } from '../../../../host/analysis/machine.ts';
+import { probeMembers } from '../../../../host/node/collect.ts';
 import { readHostState } from '../../../../host/node/read-state.ts';
 import type { HostShell } from '../../../../host/node/shell.ts';
 import type { HostState } from '../../../../model/host.ts';
@@ -10,7 +11,6 @@ import { memberProbeOf } from '../../../changes/hosts/member-probe.ts';
 import type { NodeService, NodeWork } from '../../../changes/hosts/node-action.ts';
 import { works } from '../../../changes/hosts/services.ts';
 import { describeFailedStart, judgeStart, type StartView } from '../../../changes/hosts/start-progress.ts';
-import { askMembers } from './count-votes.ts';
 
 /** A restart whose result is awaited. */
 export interface Start {
@@ -83,7 +83,10 @@ async function askMember(
 		return undefined;
 	}
 	const runs = componentIn(state, component)?.process !== undefined;
-	const [own] = runs ? await askMembers(shell, memberProbeOf(shell.name, state)) : [];
+	const probe = memberProbeOf(shell.name, state);
+	const answers = new Map(runs ? await probeMembers(shell, probe, probe.urls) : []);
+	// Its advertised URL, which is last, can lead to another member.
+	const [own] = probe.urls.flatMap(url => answers.get(url) ?? []);
 	return { hadLeader: member.hadLeader, hasLeader: own?.hasLeader };
 }
 

@@ -11,7 +11,7 @@ import { outputOf } from '../../../../net/ssh/ssh.ts';
 import type { EditEffects } from '../../../changes/effects/edit-effects.ts';
 import { digestScript } from '../../../changes/hosts/change-script.ts';
 import { mayInterruptMember, mayStartMember } from '../../../changes/hosts/member-effects.ts';
-import { memberComponents } from '../../../changes/hosts/member-probe.ts';
+import { memberComponents, memberProbeOf } from '../../../changes/hosts/member-probe.ts';
 import type { NodeService, NodeWork, SavedFile } from '../../../changes/hosts/node-action.ts';
 import { listInterruptions } from '../../../changes/hosts/node-notes.ts';
 import type { HostWork } from '../../../changes/hosts/node-steps.ts';
@@ -24,16 +24,16 @@ import {
 	type HostChanges,
 } from '../../../changes/hosts/services.ts';
 import { chooseTimerSeconds } from '../../../changes/hosts/timer.ts';
-import { findVoteObstacle, isOutOfQuorum } from '../../../changes/hosts/votes.ts';
 import type { ChangeContext, TextChange } from '../../../changes/request.ts';
-import { findStartObstacle } from '../../../changes/start-obstacle.ts';
+import { startOf, type MemberStart, type Risk } from '../../../guard/member-start.ts';
 import type { FileDiff } from '../../../plan.ts';
 import type { NodeLogin } from '../node-login.ts';
 import { reviewEdits, type EditReview } from '../review-edits.ts';
 import { demandKubeletAccess } from './kubelet-access.ts';
 import { digestOf, toNewText } from './new-texts.ts';
 import { readEdits } from './read-edits.ts';
-import type { VoteSurvey } from './survey-votes.ts';
+import { seeMember, type SeenMember, type SeenMembers } from './see-member.ts';
+import { demandNoTimer } from './unconfirmed.ts';
 
 export type HostChange = FileChange | MachineChange | TextChange;
 
@@ -47,13 +47,15 @@ export interface PlannedHost extends HostWork {
 	/** One of them has a process. */
 	readonly isRunning: boolean;
 	readonly isLeader: boolean;
-	/** Why its member could not be interrupted now. */
-	readonly voteObstacle: string | undefined;
+	/** Set if the work can start or interrupt a member of etcd. */
+	readonly start: MemberStart | undefined;
+	/** What the guard has found. */
+	readonly risks?: readonly Risk[];
 }
 
 export interface HostPlanning extends ChangeContext {
 	readonly timerSeconds: number | undefined;
-	surveyVotes(login: NodeLogin): Promise<VoteSurvey>;
+	seeMembers(): Promise<SeenMembers>;
 }
 
 /** Reads and checks all that a plan does on one host. Changes nothing. Throws `ExpectedError`. */
@@ -64,6 +66,7 @@ export async function planHostWork(
 ): Promise<PlannedHost> {
 	const { machine, shell, ssh } = login;
 	const { name, state } = machine;
+	demandNoTimer(machine);
 	const edits = await readEdits(
 		shell,
 		all.filter(change => change.kind === 'edit-file' || change.kind === 'write-file'),
@@ -74,18 +77,20 @@ export async function planHostWork(
 	const services = listServices(changes);
 	const review = edits.length > 0 ? await reviewEdits(shell, { host: name, edits }, planning.run) : undefined;
 	const restarts = { services, replacesPods: review?.replacesPods === true };
-	const obstacle =
-		(mayStartMember(changes, restarts) ? findStartObstacle(name, planning.run, review?.setup) : undefined) ??
-		findRestartObstacle(changes, services, review?.setup);
+	const obstacle = findRestartObstacle(changes, services, review?.setup);
 	if (obstacle !== undefined) {
 		throw new ExpectedError(obstacle);
 	}
-	const survey = mayInterruptMember(changes, restarts) ? await planning.surveyVotes(login) : undefined;
+	const mayInterrupt = mayInterruptMember(changes, restarts);
+	const survey =
+		mayInterrupt || mayStartMember(changes, restarts)
+			? seeMember(ssh.name, changes, { mayInterrupt, review }, await planning.seeMembers())
+			: undefined;
 	const salt = randomBytes(16).toString('hex');
 	const work: NodeWork = {
 		...describeWork(changes, services, planning),
 		...quotaOf(review),
-		...(survey && withMember(survey, services, changes)),
+		...(survey && withMember(survey, services, login)),
 		replacesPods: restarts.replacesPods,
 		salt,
 		files: await readFiles(login, changes, salt),
@@ -105,7 +110,7 @@ export async function planHostWork(
 		isDown: isDown(work, survey),
 		isRunning: services.some(({ component }) => componentIn(state, component)?.process),
 		isLeader: survey?.isLeader ?? false,
-		voteObstacle: survey && findVoteObstacle(survey.condition, survey.count),
+		start: survey && startOf(survey.condition, new Map(edits.map(({ path, after }) => [path, after])), 'forward'),
 	};
 }
 
@@ -122,6 +127,7 @@ function describeWork(
 		planId,
 		name,
 		hostname: state.hostname,
+		...(state.bootId !== undefined && { bootId: state.bootId }),
 		access: others.flatMap(change => {
 			const isRecursive = change.kind === 'set-access' && change.isRecursive === true;
 			return workOf(change).accessOf.map(path => ({ path, isRecursive }));
@@ -147,22 +153,22 @@ function quotaOf(review: EditReview | undefined): Pick<NodeWork, 'quota'> {
 
 /** A member that responds has started well, even if it has no leader or an alarm. */
 function withMember(
-	{ condition, count, hadLeader }: VoteSurvey,
+	{ condition, hasAnswered, hadLeader }: SeenMember,
 	services: readonly NodeService[],
-	{ machine }: HostChanges,
+	{ machine, ssh }: NodeLogin,
 ): Pick<NodeWork, 'votes' | 'member' | 'services'> {
 	const names = memberComponents(machine.state).map(({ component }) => component);
 	const own = services.find(({ component }) => names.includes(component));
-	const hasStarted = own?.component === 'etcd' && (hadLeader || count.own !== undefined);
+	const hasStarted = own?.component === 'etcd' && hasAnswered;
 	return {
 		votes: condition,
-		...(own && { member: { component: own.component, hadLeader, probe: condition.own } }),
+		...(own && { member: { component: own.component, hadLeader, probe: memberProbeOf(ssh.name, machine.state) } }),
 		services: services.map(service => (service === own && hasStarted ? { ...service, worked: true } : service)),
 	};
 }
 
-function isDown({ services, member }: NodeWork, survey: VoteSurvey | undefined): boolean {
-	const isIdle = !survey || isOutOfQuorum(survey.condition, survey.count);
+function isDown({ services, member }: NodeWork, survey: SeenMember | undefined): boolean {
+	const isIdle = !survey?.mayVote;
 	return isIdle && services.length > 0 && services.every(each => !each.worked || each.component === member?.component);
 }
 

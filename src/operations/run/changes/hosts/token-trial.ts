@@ -5,10 +5,9 @@ import { componentIn } from '../../../../host/analysis/machine.ts';
 import { readHostState } from '../../../../host/node/read-state.ts';
 import { lookMs, type HostShell } from '../../../../host/node/shell.ts';
 import { outputOf } from '../../../../net/ssh/ssh.ts';
-import type { NodeAction, NodeWork, VoteCondition } from '../../../changes/hosts/node-action.ts';
+import type { NodeAction, NodeWork, GuardCondition } from '../../../changes/hosts/node-action.ts';
 import type { Executor, StepRun } from '../../../executor.ts';
 import { sh } from '../../../recovery/host-script.ts';
-import type { OpenShell } from './count-votes.ts';
 
 /** Quorum defaults. An API server that has just started may need a moment to find the pod of a token. */
 const maxTokens = 10;
@@ -36,10 +35,10 @@ type Answer = 'accepted' | 'rejected' | 'unknown';
  * any more. Clients notice that only when they reconnect, which can be after the diagnosis. The tokens stay in memory.
  */
 export function withTokenTrial(
-	inner: Executor<NodeAction, VoteCondition>,
-	open: OpenShell,
+	inner: Executor<NodeAction, GuardCondition>,
+	open: (host: string, signal: AbortSignal) => HostShell,
 	waitMs = patienceMs,
-): Executor<NodeAction, VoteCondition> {
+): Executor<NodeAction, GuardCondition> {
 	const held = new Map<string, readonly string[]>();
 	const act = async (action: NodeAction, run: StepRun): Promise<string | undefined> => {
 		const { operation, host, work } = action;

@@ -1,0 +1,104 @@
+import { t } from '../../../base/localize.ts';
+import { isStarted } from '../../../etcd/analysis/cluster.ts';
+import { isOfAnotherCluster, listStoredMembers } from '../../../host/analysis/own-cluster.ts';
+import { isLive, nameOrId } from '../../cluster-state.ts';
+import { adviseReplacing, passGateFor } from '../../guard/live-data.ts';
+import { StartRefused, VotesMissing, type MemberStart, type Risk } from '../../guard/member-start.ts';
+import { adviseReplacement } from '../../guard/next-commands.ts';
+import { findFileObstacle, hasFiles, listOwnRisks, type MemberFiles } from '../../guard/own-files.ts';
+import { findVoteObstacle, haveOthersQuorum, type OwnVotes } from '../../guard/votes.ts';
+import { memberComponents } from '../../changes/hosts/member-probe.ts';
+import type { GuardRun } from './assess-start.ts';
+import { findStoredDifference } from './compare-stopped.ts';
+import { isRunning, type Votes } from './count-votes.ts';
+import { findMemberHost, type MemberHost, type SeenCluster } from './read-cluster.ts';
+import { readMemberFiles } from './read-member.ts';
+
+/** What the guard has read, and how it asks for the assessment of the members that start together. */
+export interface Guarding extends GuardRun {
+	readonly cluster: SeenCluster;
+	readonly votes: Votes;
+	assess(): Promise<Risk[]>;
+}
+
+/**
+ * The one guard before a member of etcd starts or restarts. Returns what the user must accept, or throws `StartRefused`. A plan
+ * asks it when it is made, and each step again when it runs. Read-only.
+ */
+export async function guardStart(start: MemberStart, guarding: Guarding): Promise<Risk[]> {
+	const host = findMemberHost(guarding.cluster, start.host);
+	const files = start.way === 'stop' ? undefined : await readMemberFiles(host, start);
+	const starts = files !== undefined && (start.way === 'forward' || hasEtcdToStart(files));
+	const fileObstacle = starts ? findFileObstacle(files) : undefined;
+	if (fileObstacle) {
+		throw new StartRefused([fileObstacle.fact, fileObstacle.advice]);
+	}
+	const votes = guarding.votes(host);
+	const voteObstacle = findVoteObstacle(start.name, votes);
+	if (voteObstacle !== undefined) {
+		throw new VotesMissing([voteObstacle]);
+	}
+	if (!starts) {
+		return [];
+	}
+	if (votes.mayVote || haveOthersQuorum(votes)) {
+		return [...listOwnRisks(files, start.way), ...(await judgeWithQuorum(start, { host, files, votes }, guarding))];
+	}
+	return [
+		...listOwnRisks(files, start.way),
+		...(isAlone(host, files, guarding.cluster) ? [] : await guarding.assess()),
+	];
+}
+
+/** Old files can lack a valid manifest, or have a unit that etcd has never got past. */
+export function hasEtcdToStart({ look, present }: MemberFiles): boolean {
+	if (memberComponents(present).some(({ supervisor }) => supervisor === 'service')) {
+		return look.dataDir !== undefined || look.state !== undefined || look.forcedBy !== undefined || isRunning(present);
+	}
+	return look.manifest?.isLive === true;
+}
+
+/** A forced cluster also lists only its own member, so no other host may have data. */
+function isAlone(host: MemberHost, { past }: MemberFiles, { given }: SeenCluster): boolean {
+	const stored = past?.members.length ? past.members : listStoredMembers(host.state);
+	return stored.length === 1 && given.logins.length === 1;
+}
+
+interface SeenMember {
+	readonly host: MemberHost;
+	readonly files: MemberFiles;
+	readonly votes: OwnVotes;
+}
+
+async function judgeWithQuorum(
+	{ name, gate }: MemberStart,
+	{ host, files, votes }: SeenMember,
+	{ cluster, signal, tell }: Guarding,
+): Promise<Risk[]> {
+	const { live } = cluster;
+	const present = { members: live?.state.members ?? votes.tally.voters, machines: cluster.hosts };
+	// A restart of a member that votes with the same data changes nothing about its cluster.
+	const staysInCluster = votes.tally.voting.some(({ id }) => id === votes.ownId);
+	if (!staysInCluster && isOfAnotherCluster(files.past?.members ?? [], host, present)) {
+		throw new StartRefused([
+			t('The data on {0} does not belong to the present cluster, so a start could form a second one.', name),
+			adviseReplacement(name),
+		]);
+	}
+	if (!live) {
+		return [];
+	}
+	const own = live.state.members.find(({ id }) => id === votes.ownId);
+	const risks = passGateFor(own, live.state, gate);
+	if (!own || isLive(own) || !isStarted(own) || votes.mayVote || !files.data) {
+		return risks;
+	}
+	tell(t('Comparing the data of {0} with the cluster.', nameOrId(own)));
+	const difference = hasFiles(files.data)
+		? await findStoredDifference({ host, files, own }, cluster, live, signal)
+		: t('{0} has lost its data, and would vote without the entries that it has acknowledged.', name);
+	if (difference !== undefined) {
+		throw new StartRefused([difference, ...adviseReplacing(own, live.state)]);
+	}
+	return risks;
+}
