@@ -64,7 +64,7 @@ describe('The editor with the files of a node', () => {
 			const { items } = await commands.executeCommand<CompletionList>(
 				'vscode.executeCompletionItemProvider',
 				uri,
-				position,
+				document.positionAt(text.indexOf(word)),
 			);
 			assert.ok(items.some(({ label }) => (typeof label === 'string' ? label : label.label) === offers));
 		});

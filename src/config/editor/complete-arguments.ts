@@ -25,7 +25,7 @@ export function completeArguments(cursor: Cursor, component: string, around: Sur
 			const asksForMore = snippet !== flag.name && usual === '' && hasValues(component, flag.name);
 			return { ...completionOf(component, flag, flag.name, version), ...withTabStops(snippet), asksForMore };
 		});
-	return { range, items };
+	return { range, items, present: [...present] };
 }
 
 /** Only a number or a duration is proposed. Other defaults undo what kubeadm sets, such as `AlwaysAllow` and `false`. */

@@ -15,7 +15,7 @@ import {
 	typeOfFlag,
 } from '../schema/flags/kubernetes-flags.ts';
 import { factsOfFlag } from '../schema/setting-facts.ts';
-import type { Completion, Completions } from './completion-item.ts';
+import { valueCompletions, type Completion, type Completions } from './completion-item.ts';
 import type { Cursor } from './cursor.ts';
 import { typeWords } from './hover.ts';
 import { componentAt, meaningOf } from './meaning.ts';
@@ -50,7 +50,7 @@ export function listedFlags({ site, typed, range }: Cursor, around: Surroundings
 	const [, flag, value] = /^([\w-]+)=(.*)$/.exec(typed) ?? [];
 	const version = versionFor(component, site, around);
 	if (flag !== undefined && value !== undefined) {
-		return { range: tail(range, value), items: valuesOf(component, flag, version) };
+		return { range: tail(range, typed, value), items: valuesOf(component, flag, version) };
 	}
 	const items = availableFlags(component, version).map(each => ({
 		...completionOf(component, each, each.name, version),
@@ -91,15 +91,16 @@ export function words(cursor: Cursor, around: Surroundings): Completions | undef
 	const [, flag, value] = /^--?([\w-]+)=(.*)$/.exec(typed) ?? [];
 	const version = versionFor(component, site, around);
 	if (flag !== undefined && value !== undefined) {
-		return { range: tail(range, value), items: valuesOf(component, flag, version) };
+		return { range: tail(range, typed, value), items: valuesOf(component, flag, version) };
 	}
 	const present = new Set(
 		['command', 'args']
 			.flatMap(name => wordsOf(fieldAt(root, ...container, name)))
-			.map(word => /^--?([\w-]+)/.exec(word)?.[1]),
+			.flatMap(word => /^--?([\w-]+)/.exec(word)?.[1] ?? []),
 	);
 	return {
 		range,
+		present: [...present].map(name => `--${name}`),
 		items: availableFlags(component, version)
 			.filter(({ name }) => !present.has(name))
 			.map(each => ({
@@ -121,10 +122,10 @@ function wordsOf(list: Site | undefined): string[] {
 	return list ? itemSites(list).map(item => scalarOf(item)?.text ?? '') : [];
 }
 
-/** In a comma-separated list, only the part after the last comma. */
-export function tail({ end }: Cursor['range'], typed: string): Cursor['range'] {
-	const last = typed.slice(typed.lastIndexOf(',') + 1);
-	return { start: end - last.length, end };
+/** The range of the value at the end of a typed word. In a comma-separated list, only the part after the last comma. */
+export function tail({ start, end }: Cursor['range'], typed: string, value: string): Cursor['range'] {
+	const last = value.slice(value.lastIndexOf(',') + 1);
+	return { start: start + typed.length - last.length, end };
 }
 
 export function completeFlagValue(cursor: Cursor, around: Surroundings): Completions | undefined {
@@ -141,18 +142,12 @@ export function completeFlagValue(cursor: Cursor, around: Surroundings): Complet
 		isBare && !typed.includes(',') && /^(?:[\d.-]+|true|false|on|off)$/.test(item.insert)
 			? { ...item, insert: `"${item.insert}"` }
 			: item;
-	return { range: tail(range, typed), items: items.map(quoted) };
+	return { range: tail(range, typed, typed), items: items.map(quoted) };
 }
 
 export function valuesOf(component: string, flag: string, version: Version): Completion[] {
 	const { values = [], default: usual } = factsOfFlag(component, flag, minorOf(version));
-	const all = values.length > 0 ? values : usual === undefined ? [] : [usual];
-	return all.map(value => ({
-		label: value,
-		kind: 'value',
-		insert: value,
-		detail: value === usual ? t('default') : '',
-	}));
+	return valueCompletions(values, usual);
 }
 
 export function hasValues(component: string, flag: string): boolean {

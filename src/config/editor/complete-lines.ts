@@ -45,7 +45,7 @@ function ofUnit(key: string | undefined, typed: string, text: string, offset: nu
 		const { values = [], default: usual } = factsOfField(...at(key));
 		const value = typed.slice(typed.lastIndexOf('=') + 1);
 		return {
-			range: tail({ start: offset, end: offset }, value),
+			range: tail({ start: offset - typed.length, end: offset }, typed, value),
 			items: values.map(each => valueCompletion(each, each === usual)),
 		};
 	}
@@ -83,7 +83,7 @@ function ofVariable(typed: string, text: string, offset: number, version: Versio
 	const flag = flagOfVariable(name ?? '');
 	const range = { start: offset - typed.length, end: offset };
 	if (flag !== undefined && value !== undefined) {
-		return { range: tail(range, value), items: valuesOf('etcd', flag, version) };
+		return { range: tail(range, typed, value), items: valuesOf('etcd', flag, version) };
 	}
 	const rest = /^[A-Z0-9_]*(=?)/.exec(text.slice(offset)) ?? ['', ''];
 	const present = new Set([...text.matchAll(/\b(ETCD_[A-Z0-9_]+)=/g)].map(match => match[1]));
@@ -111,7 +111,7 @@ function ofFlag(
 	const [, flag, value] = /^--?([\w-]+)=(.*)$/.exec(typed) ?? [];
 	const range = { start: offset - typed.length, end: offset };
 	if (flag !== undefined && value !== undefined) {
-		return { range: tail(range, value), items: valuesOf('etcd', flag, version) };
+		return { range: tail(range, typed, value), items: valuesOf('etcd', flag, version) };
 	}
 	const rest = /^[\w-]*(=?)/.exec(text.slice(offset)) ?? ['', ''];
 	const whole = /^(?:.*\\\r?\n)*.*/.exec(command)?.[0] ?? '';

@@ -10,7 +10,7 @@ import { describeField } from '../schema/describe.ts';
 import { shapeOfDocument } from '../schema/document-shape.ts';
 import type { FieldShape, FieldShapes } from '../schema/field-shape.ts';
 import { factsOfField } from '../schema/setting-facts.ts';
-import { tabStop, valueCompletion, withTabStops, type Completion, type Completions } from './completion-item.ts';
+import { tabStop, valueCompletions, withTabStops, type Completion, type Completions } from './completion-item.ts';
 import { typeWords } from './hover.ts';
 
 /** Temporary key for the line of the cursor. */
@@ -121,10 +121,10 @@ function keysOf(table: Site, hasValue: boolean): Completion[] {
 
 function valuesOf({ document, path }: Site, key: string, isInArray: boolean): Completion[] {
 	const shape = shapeAt(shapeOfDocument(document), [...path, key]);
-	const { values, default: usual } = factsOfField(document.kind, document.apiVersion, [...path, key]);
-	const all = shape === 'bool' ? ['true', 'false'] : (values ?? (usual === undefined ? [] : [usual]));
-	return all.map(value => {
-		const written = shape === 'bool' || shape === 'int' ? value : JSON.stringify(value);
-		return valueCompletion(Array.isArray(shape) && !isInArray ? `[${written}]` : written, value === usual);
+	const { values = [], default: usual } = factsOfField(document.kind, document.apiVersion, [...path, key]);
+	return valueCompletions(shape === 'bool' ? ['true', 'false'] : values, usual).map(item => {
+		const written = shape === 'bool' || shape === 'int' ? item.label : JSON.stringify(item.label);
+		const label = Array.isArray(shape) && !isInArray ? `[${written}]` : written;
+		return { ...item, label, insert: label };
 	});
 }

@@ -40,5 +40,5 @@ export function kubernetesVersionsAt({ site: { document, path } }: Cursor, targe
 			items.push({ label, kind: 'value', ...withTabStops(`v1.${minor}.${tabStop(1, '0')}`), detail });
 		}
 	}
-	return items;
+	return items.map(item => ({ ...item, isProposal: true }));
 }

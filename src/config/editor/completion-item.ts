@@ -14,6 +14,10 @@ export interface Completion {
 	readonly isDeprecated?: boolean;
 	/** Opens completion again after this item was inserted: for the value of a key. */
 	readonly asksForMore?: boolean;
+	/** One of many possible values, such as a default. It is offered only while the value is empty. */
+	readonly isProposal?: boolean;
+	/** What the editor compares further typing with, in place of the label. */
+	readonly filterText?: string;
 }
 
 export interface Completions {
@@ -21,12 +25,20 @@ export interface Completions {
 	readonly items: readonly Completion[];
 	/** A JSON schema also offers these fields. */
 	readonly areOfFields?: boolean;
-	/** The items depend on the typed text, so the editor must ask again after each key. */
-	readonly isIncomplete?: boolean;
+	/** Names that are valid here, but are no items because the file has them already. */
+	readonly present?: readonly string[];
 }
 
 export function valueCompletion(value: string, isDefault: boolean): Completion {
 	return { label: value, kind: 'value', insert: value, detail: isDefault ? t('default') : '' };
+}
+
+/** The known values of a setting, or else its default as a proposal. */
+export function valueCompletions(values: readonly string[], usual: string | undefined): Completion[] {
+	if (values.length === 0 && usual !== undefined) {
+		return [{ ...valueCompletion(usual, true), isProposal: true }];
+	}
+	return values.map(value => valueCompletion(value, value === usual));
 }
 
 /** A tab stop of a snippet, with its proposed text. */

@@ -2,7 +2,7 @@ import type { Surroundings } from '../analysis/config-check.ts';
 import { entriesOf } from '../analysis/config-tree.ts';
 import type { Targets } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
-import { isContainerd, isEnvironment, isRelevant, isUnit } from '../analysis/relevance.ts';
+import { isContainerd, isEnvironment, isUnit } from '../analysis/relevance.ts';
 import { t } from '../../base/localize.ts';
 import type { SourceFile } from '../parse/source.ts';
 import { isArgumentsShape, isListShape, kindsOf, knownApiVersions, shapeAt } from '../schema/config-fields.ts';
@@ -18,13 +18,28 @@ import { completionsInLines } from './complete-lines.ts';
 import { kubernetesVersionsAt } from './complete-versions.ts';
 import { cursorIn, type Cursor } from './cursor.ts';
 import { typeWords } from './hover.ts';
+import { keepingTyped } from './keep-typed.ts';
 import { componentAt, surroundingsOf } from './meaning.ts';
 import { skeletonsAt } from './skeletons.ts';
-import { type Completion, type Completions, valueCompletion } from './completion-item.ts';
+import { type Completion, type Completions, valueCompletion, valueCompletions } from './completion-item.ts';
 import { completionsInToml } from './complete-toml.ts';
 
-/** Completions at an offset, by kind and version of the document; undefined for unknown documents. */
-export function completionsAt(source: SourceFile, offset: number, targets: Targets): Completions | undefined {
+/**
+ * Completions at an offset, by kind and version of the document; undefined for unknown documents. `isUnasked`: a key such
+ * as a space opens the list.
+ */
+export function completionsAt(
+	source: SourceFile,
+	offset: number,
+	targets: Targets,
+	isUnasked = false,
+): Completions | undefined {
+	const found = candidatesAt(source, offset, targets);
+	return found && keepingTyped(found, source.text, offset, isUnasked);
+}
+
+/** All that fits the place of the cursor, whatever is typed there. */
+function candidatesAt(source: SourceFile, offset: number, targets: Targets): Completions | undefined {
 	if (isContainerd(source.text, source.path)) {
 		return completionsInToml(source, offset);
 	}
@@ -37,13 +52,16 @@ export function completionsAt(source: SourceFile, offset: number, targets: Targe
 	}
 	const head = headCompletions(source.text, offset);
 	// In a nested map, a field can have the same name as `apiVersion` or `kind`.
-	return head && !head.isNested ? head : (fieldCompletions(source, offset, targets) ?? head);
+	if (head && !head.isNested) {
+		return head;
+	}
+	const own = fieldCompletions(source, offset, targets);
+	return own && own.items.length > 0 ? own : (head ?? own);
 }
 
 function fieldCompletions(source: SourceFile, offset: number, targets: Targets): Completions | undefined {
 	const cursor = cursorIn(source, offset);
-	const found = cursor && itemsAt(cursor, surroundingsOf(cursor.site.document, cursor.file.configs, targets));
-	return found && found.items.length > 0 ? found : undefined;
+	return cursor && itemsAt(cursor, surroundingsOf(cursor.site.document, cursor.file.configs, targets));
 }
 
 function itemsAt(cursor: Cursor, around: Surroundings): Completions | undefined {
@@ -82,7 +100,7 @@ function completeStructure(cursor: Cursor, around: Surroundings): Completions | 
 	if (ofItem && ofFields) {
 		return { range, items: [...ofFields.items, ...completeArguments(cursor, ofItem, around).items] };
 	}
-	return ofFields && { ...ofFields, areOfFields: true };
+	return ofFields && { ...ofFields, areOfFields: !ofFields.items.some(({ isProposal }) => isProposal) };
 }
 
 function fieldItems(cursor: Cursor, shape: FieldShape | undefined, around: Surroundings): Completions | undefined {
@@ -90,10 +108,10 @@ function fieldItems(cursor: Cursor, shape: FieldShape | undefined, around: Surro
 	if (shape === undefined) {
 		return undefined;
 	}
-	if (role === 'value' || typeof shape === 'string') {
+	if (typeof shape === 'string') {
 		return { range, items: valuesOf(cursor, shape) };
 	}
-	if (isListShape(shape)) {
+	if (role === 'value' || isListShape(shape)) {
 		return undefined;
 	}
 	const isGates = site.path.at(-1) === 'featureGates' && site.document.kind.startsWith('kubeadm/');
@@ -102,8 +120,7 @@ function fieldItems(cursor: Cursor, shape: FieldShape | undefined, around: Surro
 
 function valuesOf({ site: { document, path } }: Cursor, shape: FieldShape): Completion[] {
 	const { values = [], default: usual } = factsOfField(document.kind, document.apiVersion, path);
-	const all = shape === 'bool' ? ['true', 'false'] : values.length > 0 ? values : usual === undefined ? [] : [usual];
-	return all.map(value => valueCompletion(value, value === usual));
+	return valueCompletions(shape === 'bool' ? ['true', 'false'] : values, usual);
 }
 
 /** Fields that the map does not contain yet. */
@@ -163,10 +180,7 @@ function headCompletions(text: string, offset: number): (Completions & { readonl
 	const range = { start: offset - typed.length, end: offset + rest.length };
 	const isNested = indent !== '';
 	if (key === 'apiVersion') {
-		// In other files, Enter after `v1` must not accept `kubeadm.k8s.io/v1beta4`, which the editor finds similar.
-		const isOther = !isRelevant(text);
-		const versions = knownApiVersions.filter(version => !isOther || version.startsWith(typed));
-		return { range, isNested, items: versions.map(apiVersionOf), isIncomplete: isOther };
+		return { range, isNested, items: knownApiVersions.map(apiVersionOf) };
 	}
 	const items = kindsOf(versionNear(text, lineStart, indent ?? '')).map(kind => valueCompletion(kind, false));
 	return items.length > 0 ? { range, isNested, items } : undefined;

@@ -32,7 +32,7 @@ export function skeletonsAt(text: string, offset: number, targets: Targets): Com
 		typed === '' || (typed.length >= minLetters && new RegExp(`\\b${typed}`, 'i').test(label));
 	const key: Completion = { label: 'apiVersion', kind: 'field', insert: 'apiVersion: ', detail: '', asksForMore: true };
 	const items = [...Object.values(makeSkeletons(targets, ownApi)).filter(isMissing), key].filter(isMeant);
-	return { range: { start, end: offset }, items, isIncomplete: true };
+	return { range: { start, end: offset }, items };
 }
 
 /** A whole file for kubeadm. `snippet` has tab stops, in the syntax of VS Code. */

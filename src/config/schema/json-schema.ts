@@ -96,8 +96,9 @@ function fieldSchemas(shape: Exclude<FieldShape, string>, place: Place): JsonSch
 	};
 }
 
+/** Without `default`, with which the YAML extension would replace a typed value that looks similar. */
 function leafSchema(shape: string, { kind, apiVersion, path, options }: Place): JsonSchema {
-	const { values, default: usual } = factsOfField(kind, apiVersion, path);
+	const { values } = factsOfField(kind, apiVersion, path);
 	const type = {
 		bool: 'boolean',
 		int: 'integer',
@@ -111,13 +112,8 @@ function leafSchema(shape: string, { kind, apiVersion, path, options }: Place): 
 	const all = shape === 'bool' ? undefined : values;
 	return {
 		...(isAny ? {} : typed(type ?? 'string', options)),
-		...(usual !== undefined && { default: valueIn(shape, usual) }),
 		...(all && { examples: all }),
 	};
-}
-
-function valueIn(shape: string, text: string): unknown {
-	return shape === 'bool' ? text === 'true' : /^(?:int|float)/.test(shape) ? Number(text) : text;
 }
 
 /** Fields that can be empty can also be `null`. */

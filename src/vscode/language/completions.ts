@@ -1,16 +1,21 @@
 import {
+	commands,
 	CompletionItem,
 	CompletionItemKind,
 	CompletionItemTag,
 	CompletionList,
+	CompletionTriggerKind,
 	MarkdownString,
 	Range,
 	SnippetString,
+	type CancellationToken,
+	type CompletionContext,
 	type CompletionItemProvider,
 	type Position,
 	type TextDocument,
 } from 'vscode';
 import type { Completion } from '../../config/editor/completion-item.ts';
+import { matchesNothing } from '../../config/editor/keep-typed.ts';
 import { targetsOf } from './file-targets.ts';
 import { isOurs } from './ours.ts';
 import type { YamlExtension } from './yaml-extension.ts';
@@ -24,30 +29,54 @@ const kinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
 
 /** Completes fields, flags, and their values, by kind and version. */
 export class Completions implements CompletionItemProvider {
-	static readonly triggers = [' ', '-', '=', '"', '/', ','];
+	static readonly triggers = [' ', '-', '=', '"', '/', '.'];
 	readonly #yaml: YamlExtension;
 
 	constructor(yaml: YamlExtension) {
 		this.#yaml = yaml;
 	}
 
-	async provideCompletionItems(document: TextDocument, position: Position): Promise<CompletionList | undefined> {
+	async provideCompletionItems(
+		document: TextDocument,
+		position: Position,
+		_token: CancellationToken,
+		{ triggerKind }: CompletionContext,
+	): Promise<CompletionList | undefined> {
 		// A new YAML file may not be recognizable yet.
 		if (document.languageId !== 'yaml' && !isOurs(document) && !isNew(document)) {
 			return undefined;
 		}
 		const { completionsAt } = await import('../../config/editor/completion.ts');
 		const source = { path: document.uri.toString(), text: document.getText() };
-		const found = completionsAt(source, document.offsetAt(position), targetsOf(document.uri));
+		const isUnasked = triggerKind === CompletionTriggerKind.TriggerCharacter;
+		const found = completionsAt(source, document.offsetAt(position), targetsOf(document.uri), isUnasked);
 		if (!found || (found.areOfFields && this.#yaml.provides('completion', document))) {
 			return undefined;
 		}
 		const range = new Range(document.positionAt(found.range.start), document.positionAt(found.range.end));
+		const isTyped = range.start.isBefore(position);
+		const isAskedAgain = triggerKind === CompletionTriggerKind.TriggerForIncompleteCompletions;
+		if (found.items.length === 0) {
+			if (isAskedAgain) {
+				// "No suggestions" would take the next Enter.
+				void commands.executeCommand('hideSuggestWidget');
+			}
+			return isTyped ? new CompletionList([hiddenItem(range)]) : undefined;
+		}
+		// A list that the user has asked for stays open when nothing matches any more, unless it is replaced after each key.
+		const isAsked = isAskedAgain || (!isUnasked && !isTyped);
 		return new CompletionList(
 			found.items.map((item, index) => itemOf(item, range, index)),
-			found.isIncomplete,
+			isAsked,
 		);
 	}
+}
+
+/** Without any item, VS Code offers similar words of the file, and Enter turns `true` into `trusted-ca-file`. */
+function hiddenItem(range: Range): CompletionItem {
+	const item = new CompletionItem(matchesNothing);
+	item.range = range;
+	return item;
 }
 
 /** An empty file in another language, or one with only the start of "kubeadm". Notes can start with "etcd" or "cluster". */
@@ -60,7 +89,7 @@ function isNew(document: TextDocument): boolean {
 }
 
 function itemOf(completion: Completion, range: Range, index: number): CompletionItem {
-	const { label, kind, insert, snippet, detail, documentation, isDeprecated, asksForMore } = completion;
+	const { label, kind, insert, snippet, detail, documentation, isDeprecated, asksForMore, filterText } = completion;
 	const item = new CompletionItem({ label, ...(detail !== '' && { description: detail }) }, kinds[kind]);
 	item.range = range;
 	item.insertText = snippet === undefined ? insert : new SnippetString(snippet);
@@ -68,6 +97,9 @@ function itemOf(completion: Completion, range: Range, index: number): Completion
 	item.keepWhitespace = true;
 	// In table order, deprecated items last.
 	item.sortText = `${isDeprecated ? 1 : 0}${String(index).padStart(4, '0')}`;
+	if (filterText !== undefined) {
+		item.filterText = filterText;
+	}
 	if (documentation !== undefined) {
 		item.documentation = new MarkdownString(documentation);
 	}
@@ -75,7 +107,7 @@ function itemOf(completion: Completion, range: Range, index: number): Completion
 		item.tags = [CompletionItemTag.Deprecated];
 	}
 	if (asksForMore) {
-		item.command = { command: 'editor.action.triggerSuggest', title: '' };
+		item.command = { command: 'editor.action.triggerSuggest', title: '', arguments: [{ auto: true }] };
 	}
 	return item;
 }

@@ -24,7 +24,7 @@ function taken(source: string, label: string): string {
 describe('Completion', () => {
 	it('offers missing fields at the cursor', () => {
 		const text = cluster('v1beta4', 'networking:', '  dnsDomain: a', '  p|');
-		assert.deepEqual(labels(text), ['serviceSubnet', 'podSubnet']);
+		assert.deepEqual(labels(text), ['podSubnet']);
 		assert.match(taken(text, 'podSubnet'), /\n {2}dnsDomain: a\n {2}podSubnet: \n/);
 		assert.deepEqual(labels(cluster('v1beta4', 'networking: {podSubnet: a, |}')), ['serviceSubnet', 'dnsDomain']);
 		assert.deepEqual(labels(cluster('v1beta4', 'networking:', '  |')), ['serviceSubnet', 'podSubnet', 'dnsDomain']);
@@ -64,12 +64,8 @@ describe('Completion', () => {
 	it('offers the values of a field', () => {
 		const init = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n';
 		assert.deepEqual(labels(`${init}nodeRegistration:\n  imagePullPolicy: |\n`), ['Always', 'IfNotPresent', 'Never']);
-		assert.deepEqual(labels(`${init}nodeRegistration:\n  imagePullPolicy: "Al|"\n`), [
-			'Always',
-			'IfNotPresent',
-			'Never',
-		]);
-		assert.deepEqual(labels(`${init}dryRun: t|\n`), ['true', 'false']);
+		assert.deepEqual(labels(`${init}nodeRegistration:\n  imagePullPolicy: "Al|"\n`), ['Always']);
+		assert.deepEqual(labels(`${init}dryRun: |\n`), ['true', 'false']);
 		assert.ok(labels(`${init}skipPhases:\n- addon/|\n`).includes('addon/kube-proxy'));
 		assert.ok(labels(`${init}skipPhases: [|]\n`).includes('preflight'));
 		assert.ok(labels(`${init}nodeRegistration:\n  ignorePreflightErrors:\n    - S|\n`).includes('Swap'));
@@ -96,7 +92,7 @@ describe('Completion', () => {
 
 	it('offers the values of a flag, also for further items of a list', () => {
 		assert.deepEqual(labels(etcdPod('--initial-cluster-state=|')), ['new', 'existing']);
-		assert.match(taken(etcdPod('--initial-cluster-state=n|'), 'existing'), /--initial-cluster-state=existing\n/);
+		assert.match(taken(etcdPod('--initial-cluster-state=e|'), 'existing'), /--initial-cluster-state=existing\n/);
 		const gates = etcdPod('--feature-gates=InitialCorruptCheck=true,Comp|');
 		assert.match(taken(gates, 'CompactHashCheck=true'), /=InitialCorruptCheck=true,CompactHashCheck=true\n/);
 		assert.ok(!labels(etcdPod('--feature-gates=|')).includes('PriorityRequest=true'));

@@ -48,7 +48,7 @@ describe('In files of other distributions', () => {
 		assert.ok(offered(`${k3s}|`).includes('etcd-snapshot-retention'));
 		assert.ok(!offered(`${k3s}|`).includes('cluster-init'));
 		assert.ok(offered(k3s.replace('- quota-backend-bytes=8589934592', '- snap|')).includes('snapshot-count'));
-		assert.deepEqual(offered(k3s.replace('- quota-backend-bytes=8589934592', '- log-level=w|')).slice(0, 2), [
+		assert.deepEqual(offered(k3s.replace('- quota-backend-bytes=8589934592', '- log-level=|')).slice(0, 2), [
 			'debug',
 			'info',
 		]);

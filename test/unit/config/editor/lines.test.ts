@@ -67,9 +67,9 @@ describe('In a systemd unit', () => {
 		assert.ok(!names.labels.includes('--quota-backend-bytes'));
 		assert.equal(names.after('--snapshot-count'), command('--snapshot-count='));
 		assert.equal(offered(command('--snap|=5')).after('--snapshot-count'), command('--snapshot-count=5'));
-		assert.deepEqual(offered(command('--auto-compaction-mode=p|')).labels.toSorted(), ['periodic', 'revision']);
+		assert.deepEqual(offered(command('--auto-compaction-mode=|')).labels.toSorted(), ['periodic', 'revision']);
 		assert.equal(
-			offered(command('--auto-compaction-mode=p|')).after('revision'),
+			offered(command('--auto-compaction-mode=r|')).after('revision'),
 			command('--auto-compaction-mode=revision'),
 		);
 	});
@@ -134,7 +134,7 @@ describe('In the hosts file of etcd-recovery', () => {
 		assert.match(hovered(hosts, 'password'), /Password of.*user/);
 		const typed = (key: string) => hosts.replace('"password": "x"', `"password": "x",\n    ${key}`);
 		assert.deepEqual(
-			offered(typed('"pri|"')).labels.toSorted(),
+			offered(typed('"|"')).labels.toSorted(),
 			'data_dir folder lost member_name passphrase port private_key ssh_config unit'.split(' '),
 		);
 		assert.equal(offered(typed('"pri|"')).after('private_key'), typed('"private_key"'));
