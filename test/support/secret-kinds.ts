@@ -3,11 +3,12 @@ export type SecretForm = readonly [text: string, secret?: string];
 
 export const plainSecret = 'Tr0zq9ub';
 const phrase = 'blue zq9 horse zq9';
+const hexadecimalKey = 'c0ffee19'.repeat(8);
 const decimal = '122 113 57 33';
 const hexadecimal = '0x7a, 0x71, 0x39, 0x21';
 
 /** Finds what is left of any of these secrets. */
-export const leftOfSecret = /.{0,60}(?:zq9|\b113 57|0x71, 0x39|cHd6cTkh).{0,20}/gi;
+export const leftOfSecret = /.{0,60}(?:zq9|\b113 57|0x71, 0x39|cHd6cTkh|c0ffee19).{0,20}/gi;
 
 export const secretKinds: Readonly<Record<string, readonly SecretForm[]>> = {
 	XML: [
@@ -48,6 +49,19 @@ export const secretKinds: Readonly<Record<string, readonly SecretForm[]>> = {
 		['Password for admin: §'],
 		['rejected token § from 10.0.0.1'],
 		['join with token § now', 'azq9ef.0123456789abcdef'],
+	],
+	'keys with a name of several words': [
+		['error decoding certificate key §', hexadecimalKey],
+		['the certificate key "§" does not fit', hexadecimalKey],
+		['wrong certificate key (§)', hexadecimalKey],
+		['the certificate key of this cluster, §, has expired', hexadecimalKey],
+		['bad certificate-key §', hexadecimalKey.toUpperCase()],
+		['invalid value "§" for certificate key', hexadecimalKey],
+		['cannot use the decryption key §', hexadecimalKey],
+		['signing key mismatch, got §', hexadecimalKey],
+		['token rejected by the server: §', hexadecimalKey],
+		['certificate key = §'],
+		['the certificate key is §'],
 	],
 	directives: [
 		['bad directive: requirepass §'],

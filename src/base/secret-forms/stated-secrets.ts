@@ -9,7 +9,9 @@ type Taken = 'phrase' | 'word' | 'unusual' | 'generated';
 
 /** Not the end of a path, or of the name of an object such as `db-password`. */
 const password = String.raw`pass(?:word|wd|phrase|code)(?<!(?:\w-|/)\w{1,40})`;
-const token = String.raw`(?:token|secret|credential|\bpwd|\bpass|(?:api|access|secret|private|license|encryption)[ _-]?key)(?<!/[\w-]{1,60})`;
+/** A key without such a word is usually that of a map, or of etcd. */
+const secretKey = String.raw`(?:api|access|secret|private|license|(?:en|de)cryption|cert(?:ificate)?s?|signing|master|shared|session|unseal|hmac|aes)[ _-]?key`;
+const token = String.raw`(?:token|secret|credential|\bpwd|\bpass|${secretKey})(?<!/[\w-]{1,60})`;
 const owner = String.raw`(?: (?:for|of)(?: [^\s,;:]{1,80}){1,4}?)?`;
 const verb = String.raw` (?:(?:is|was|has been) )?(?:is|was|now|(?:set|reset|changed|updated) to)(?: now)?:? {1,8}`;
 
@@ -28,6 +30,7 @@ const statements: readonly (readonly [start: RegExp, taken: Taken])[] = [
 	[new RegExp(`${password}${owner}${verb}`, 'gi'), 'phrase'],
 	[new RegExp(`${token}${owner}${verb}`, 'gi'), 'unusual'],
 	[new RegExp(String.raw`${password} (?:for|of)(?: [^\s,;:]{1,80}){1,3}: {1,8}`, 'gi'), 'unusual'],
+	[new RegExp(String.raw`${secretKey}(?<=\w key)\\{0,7}["']? ?= ?`, 'gi'), 'unusual'],
 	// Directives of Redis, keepalived, OpenLDAP, HAProxy, nginx, BIND, CoreDNS and netrc.
 	[/\bsentinel auth-pass \S{1,80} /gi, 'word'],
 	[
@@ -46,6 +49,18 @@ const statements: readonly (readonly [start: RegExp, taken: Taken])[] = [
 	[/(?:token|(?:api|access|secret)[ _-]?key|[_.]secret)(?<!(?:\w-|\/)token|unexpected token) /gi, 'generated'],
 ];
 
+/** Elsewhere, such a word is an ID or a digest. */
+const hexadecimal = String.raw`(?:(?<=\\[nt])|(?<![\w/.-]))(?:0x)?[\da-f]{32,}\b`;
+const nameOfId = String.raw`sha-?\d|md5|hash|digest|checksum|fingerprint|serial|id\b|container|sandbox|snapshot`;
+const hexadecimalAfterName = new RegExp(
+	String.raw`((?:${secretKey}|${password}|token(?![\w-]))(?:(?!${nameOfId})[^\n]){0,80}?(?:\n[ \t]{0,40})?)${hexadecimal}`,
+	'gi',
+);
+const hexadecimalBeforeName = new RegExp(
+	String.raw`${hexadecimal}(?=\\{0,7}["']? (?:is|was|for|as)(?: (?:not|an?|the|valid|invalid|wrong)){0,3} (?:--)?(?:${secretKey}|password|token))`,
+	'gi',
+);
+
 const anyStatement = /pass|pw\b|token|secret|credential|key|pwd|identified|auth|user/i;
 
 /** Replaces a secret that follows its name after a space: in SQL, in a sentence, or as a directive of a file. */
@@ -55,7 +70,7 @@ export function withoutStatedSecrets(text: string, mask: string): string {
 	}
 	return statements.reduce(
 		(rest, [start, taken]) => replaceSpans(rest, start, at => findSecret(rest, at, taken, mask), mask),
-		text,
+		text.replace(hexadecimalAfterName, `$1${mask}`).replace(hexadecimalBeforeName, mask),
 	);
 }
 
