@@ -1,7 +1,7 @@
 import { t } from '../base/localize.ts';
 import { itemsOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import type { DeletedObject } from './deleted-objects.ts';
-import { groupKindOf, isFinished, isOfHelm } from './recreated.ts';
+import { groupKindOf, isFinished, isOfHelm, repeatsWork } from './recreated.ts';
 import { isUnreadable } from './stored-object.ts';
 
 /** Why an object is not restored together with others. */
@@ -16,6 +16,7 @@ export type Reason =
 	| 'grants-access'
 	| 'blocks-requests'
 	| 'finished'
+	| 'unfinished'
 	| 'volume-deleted'
 	| 'exists'
 	| 'excluded'
@@ -49,6 +50,9 @@ export function reasonToLeaveOut(deleted: DeletedObject, access: Access): Reason
 	// Helm would create a missing Job again, so it is restored, but suspended.
 	if (isFinished(object) && !(groupKindOf(object) === 'Job.batch' && isOfHelm(object))) {
 		return 'finished';
+	}
+	if (repeatsWork(object)) {
+		return 'unfinished';
 	}
 	if (groupKindOf(object) === 'PersistentVolume' && !isRetained(object)) {
 		return 'volume-deleted';
@@ -103,6 +107,7 @@ export function reasonsInWords(): Readonly<Record<Reason, string>> {
 		'grants-access': t('grants access that may have been revoked on purpose'),
 		'blocks-requests': t('can block requests, and may have been removed on purpose'),
 		finished: t('finished, and would run again'),
+		unfinished: t('not finished, and would run again from the beginning'),
 		'volume-deleted': t('its reclaim policy deletes the data'),
 		exists: t('exists, and is not replaced'),
 		excluded: t('excluded'),

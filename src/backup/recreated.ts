@@ -106,6 +106,18 @@ export function isFinished(object: KubeObject): boolean {
 	}
 }
 
+/** Whether a new object would do its work from the beginning, such as a migration. A Job does not: it is restored suspended. */
+export function repeatsWork(object: KubeObject): boolean {
+	switch (groupKindOf(object)) {
+		case 'Job.batch':
+			return false;
+		case 'Pod':
+			return ['Never', 'OnFailure'].includes(textOf(object, 'spec', 'restartPolicy') ?? '');
+		default:
+			return ['startTime', 'startTimestamp', 'startedAt'].some(name => textOf(object, 'status', name));
+	}
+}
+
 /** Whether `helm upgrade` applies the object again. */
 export function isOfHelm(object: KubeObject): boolean {
 	return helmReleaseOf(object) !== undefined;

@@ -21,7 +21,7 @@ import {
 import { creationRank } from './creation-order.ts';
 import type { LeftOut } from './left-out.ts';
 import type { StoredVersion } from './lifetimes.ts';
-import { groupKindOf, isFinished } from './recreated.ts';
+import { groupKindOf, isFinished, repeatsWork } from './recreated.ts';
 import { servingOf } from './served-version.ts';
 import { shellCommand } from '../base/shell/shell-command.ts';
 
@@ -163,11 +163,10 @@ function otherOf(
 	if (definition) {
 		const present = definitions.get(definition.object.metadata.name);
 		const adjustments = servingOf(object, present ?? definition.object);
-		const notes = isFinished(object) ? [t('It had finished, and runs again.')] : [];
 		return adjustments
 			? [
 					...(present ? [] : [unchanged(definition)]),
-					{ ...unchanged(candidate, ...notes), adjustments, definition: definition.object.metadata.name },
+					{ ...unchanged(candidate, ...notesOnWork(object)), adjustments, definition: definition.object.metadata.name },
 				]
 			: 'not-served';
 	}
@@ -223,7 +222,17 @@ function notesOf(object: KubeObject): string[] {
 		const role = ['kind', 'name'].map(field => textOf(object, 'roleRef', field) ?? '');
 		return others.length > 0 ? [t('{0} gets the permissions of {1} {2}.', names, ...role)] : [];
 	}
-	return isFinished(object) ? [t('It had finished, and runs again.')] : [];
+	return notesOnWork(object);
+}
+
+function notesOnWork(object: KubeObject): string[] {
+	if (isFinished(object)) {
+		return [t('It had finished, and runs again.')];
+	}
+	if (repeatsWork(object)) {
+		return [t('It had not finished, and runs again from the beginning.')];
+	}
+	return groupKindOf(object) === 'Pod' ? [t('Its containers start again, also its init containers.')] : [];
 }
 
 /** Sentences about volumes that keep data of these namespaces, and that no restored claim uses. */

@@ -55,12 +55,19 @@ export function undeletePlan(undeletion: Undeletion, createdAt: number): Plan {
 		...withParts(objects.map(each => restoreStep(each, undeletion))),
 		...adoptions.map(each => adoptStep(each, kubectl)),
 	];
+	const ofOperators = objects.some(({ definition }) => definition !== undefined)
+		? [
+				t(
+					'Operators treat restored custom resources as new. One that starts work, such as a backup or a restore, starts it again.',
+				),
+			]
+		: [];
 	return {
 		id: planId(createdAt, 'undelete'),
 		title: t('Restore deleted objects'),
 		cluster,
 		createdAt,
-		notes: [...undeletion.notes, ...objects.flatMap(each => about(each, each.notes))],
+		notes: [...undeletion.notes, ...ofOperators, ...objects.flatMap(each => about(each, each.notes))],
 		losses: [...objects.flatMap(each => about(each, each.loss === undefined ? [] : [each.loss])), ...undeletion.losses],
 		steps,
 	};

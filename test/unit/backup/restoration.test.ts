@@ -231,6 +231,25 @@ describe('which deleted objects are restored', () => {
 		]);
 	});
 
+	it('runs no unfinished work again, unless it is named', async () => {
+		const running = { phase: 'Running', startTime: '2026-12-17T17:00:00Z' };
+		const writes = [
+			definition([v1]),
+			...deletion([
+				put('pods/n/migrate', { spec: { restartPolicy: 'Never' }, status: running }),
+				put('pods/n/retry', { spec: { restartPolicy: 'OnFailure' }, status: running }),
+				put('pods/n/server', { spec: { restartPolicy: 'Always' }, status: running }),
+				custom('run', { status: running }),
+			]),
+		];
+		const { labels } = await undelete(writes);
+		assert.deepEqual(
+			labels.filter(label => /^(?:Pod|Job)\//.test(label)),
+			['Pod/server'],
+		);
+		assert.deepEqual((await undelete(writes, { kind: 'pod', name: 'n/migrate' })).labels, ['Pod/migrate']);
+	});
+
 	it('runs no finished work again', async () => {
 		const failed = { spec: { template: {} }, status: { conditions: [{ type: 'Failed', status: 'True' }] } };
 		const writes = [
