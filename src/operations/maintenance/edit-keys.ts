@@ -115,9 +115,7 @@ export function planKeyCall(
 		title,
 		notes: [
 			t('Nothing is changed if a key has changed since this plan was created.'),
-			t(
-				'Quorum first saves the old values in a private file on this machine, so that you can undo the plan. If you run the command yourself, nothing is saved.',
-			),
+			t('If you run the command yourself, no old values are saved, and there is no undo.'),
 			...notes,
 		],
 		losses,

@@ -1,5 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { stateFolder } from '../../base/node/state-folder.ts';
 import { prefixRangeEnd, type LiveKeys } from '../../keys/live-keys.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 import { bytesOf, mapKeyOf } from '../../storage/format/live-keys.ts';
@@ -9,6 +10,7 @@ import type { ClusterState } from '../cluster-state.ts';
 import { maxListedKeys } from '../keys/keys-in-words.ts';
 import { deletePlan, putPlan, type StoredKeys } from '../maintenance/edit-keys.ts';
 import type { Plan } from '../plan.ts';
+import { withKeptValuesNote } from './keys/kept-values.ts';
 import { refuseObject, refuseServedKeys, type KeyRange } from './refuse-served-keys.ts';
 
 export type KeyEdit = { readonly key: string } & ({ readonly value: string } | { readonly isPrefix: boolean });
@@ -47,7 +49,7 @@ export async function planEdit(
 			await refuseObjectsWithPrefix(keys, range.name, signal);
 		}
 	}
-	return plan;
+	return withKeptValuesNote(plan, stateFolder());
 }
 
 export async function readRange(keys: LiveKeys, key: string, isPrefix: boolean): Promise<Required<KeyRange>> {

@@ -6,11 +6,18 @@ import { ReadError, streamFile } from '../../../base/node/read-file.ts';
 import { ignoreMissing, writeOwnFile, writing } from '../../../base/node/write-file.ts';
 import { demandReadable, parseStored, withVersion } from '../../../base/stored-format.ts';
 import { keptKeyFormat, type KeptKey } from '../../keys/kept-key.ts';
+import type { Plan } from '../../plan.ts';
+import { describeKeptFile } from '../kept-file-note.ts';
 import { planFile } from '../plan-file.ts';
 
 /** The old values of a plan. They can be secrets, so they are not in its journal. */
 export function keptValuesPath(folder: string, planId: string): string {
 	return planFile(folder, 'old-values', planId, 'jsonl');
+}
+
+/** The note is the first, because the summary of a plan leaves out the last ones. */
+export function withKeptValuesNote(plan: Plan, folder: string): Plan {
+	return { ...plan, notes: [describeKeptFile(keptValuesPath(folder, plan.id)), ...plan.notes] };
 }
 
 export async function hasKeptValues(path: string): Promise<boolean> {

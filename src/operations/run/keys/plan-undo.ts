@@ -11,7 +11,7 @@ import { readRange, type EditOptions } from '../edit-keys.ts';
 import { readJournal } from '../journals.ts';
 import { refuseObject, refuseServedKeys } from '../refuse-served-keys.ts';
 import { addToTally, compareKept, emptyTally } from './compare-kept.ts';
-import { hasKeptValues, keptValuesPath } from './kept-values.ts';
+import { hasKeptValues, keptValuesPath, withKeptValuesNote } from './kept-values.ts';
 
 export interface UndoOptions extends EditOptions {
 	/** Called if keys were changed later, or their lease has expired. True restores them too. */
@@ -53,7 +53,8 @@ export async function planUndo(
 	}
 	const leftKeys = describeLeftKeys(tally);
 	const isForced = leftKeys.length > 0 && ((await askToForce?.(leftKeys)) ?? false);
-	return undoPlan(state, plan, call, { keys: tally, readAt, isConfined: range.isConfined }, isForced);
+	const review = { keys: tally, readAt, isConfined: range.isConfined };
+	return withKeptValuesNote(undoPlan(state, plan, call, review, isForced), folder);
 }
 
 function assertSameCluster({ cluster: { identity } }: Plan, state: ClusterState): void {

@@ -9,8 +9,7 @@ import { digestOf, toRealText } from '../changes/hosts/new-texts.ts';
 import { openRoute } from './api-route.ts';
 import { confirmAccess } from './executor.ts';
 import { changingManager, findWrite, sendWrite } from './object-write.ts';
-import { planFile } from '../plan-file.ts';
-import { fileOfConfig, readConfigMap } from '../rollout/config-maps.ts';
+import { fileOfConfig, keptConfigPath, readConfigMap } from '../rollout/config-maps.ts';
 
 /** Updates kubeadm's ConfigMaps, and puts them back from a private file in `folder`. Only the plan runner may use it. */
 export function configExecutor(
@@ -24,7 +23,7 @@ export function configExecutor(
 		try {
 			const access = await confirmAccess(cluster, action.route.clusterId, deadline);
 			const { text: present } = await readConfigMap(action, access.live);
-			const next = await findNextText(action, present, planFile(folder, 'old-configs', action.salt, 'yaml'));
+			const next = await findNextText(action, present, keptConfigPath(folder, action.salt));
 			if (next === undefined) {
 				return t('The object is already in this state.');
 			}

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
+import { stateFolder } from '../../../base/node/state-folder.ts';
 import { hideSecrets } from '../../../host/mask/placeholders.ts';
 import { onObject } from '../../../kubernetes/steps/object-steps.ts';
 import { objectLabel, textOf } from '../../../model/kubernetes.ts';
@@ -13,8 +14,10 @@ import { kubeadmConfigMaps, patchOfConfig, referenceOfConfig, type ConfigAction 
 import type { Configuration } from '../../rollout/kubeadm-file.ts';
 import { digestOf, toNewText } from '../changes/hosts/new-texts.ts';
 import { withLiveObjects } from '../changes/prepare-objects.ts';
+import { describeKeptFile } from '../kept-file-note.ts';
 import type { LiveObjects } from '../kubernetes/live-objects.ts';
 import { tryChange } from '../kubernetes/object-write.ts';
+import { planFile } from '../plan-file.ts';
 
 /** One of kubeadm's ConfigMaps, with its real text. */
 export interface StoredConfig extends Pick<ConfigAction, 'name' | 'key' | 'uid'> {
@@ -64,9 +67,14 @@ export async function prepareConfigMaps(
 			trials: [{ steps: planned.map(({ step }) => step), keep: [] }],
 			hosts,
 			diffs: planned.map(({ diff }) => diff),
-			notes: [],
+			notes: planned.map(({ salt }) => describeKeptFile(keptConfigPath(stateFolder(), salt))),
 		};
 	});
+}
+
+/** The text that a rollout replaces in a ConfigMap. */
+export function keptConfigPath(folder: string, salt: string): string {
+	return planFile(folder, 'old-configs', salt, 'yaml');
 }
 
 /** What the placeholders of its secrets are made from. */
@@ -78,7 +86,7 @@ function planUpdate(
 	{ text: before, ...config }: StoredConfig,
 	after: string,
 	route: ApiRoute,
-): { readonly step: Step; readonly diff: FileDiff } {
+): { readonly step: Step; readonly diff: FileDiff; readonly salt: string } {
 	const { name } = config;
 	const file = fileOfConfig(name);
 	const salt = randomBytes(16).toString('hex');
@@ -100,5 +108,9 @@ function planUpdate(
 		canRepeat: true,
 		timeoutMs: callMs,
 	};
-	return { step, diff: { name: objectLabel(referenceOfConfig(name)), before: hideSecrets(file, before), after: text } };
+	return {
+		step,
+		salt,
+		diff: { name: objectLabel(referenceOfConfig(name)), before: hideSecrets(file, before), after: text },
+	};
 }
