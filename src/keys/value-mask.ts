@@ -1,3 +1,4 @@
+import { removed } from '../base/secrets.ts';
 import { findSecretSpans } from './secret-spans.ts';
 
 const byteOrderMark = '\ufeff';
@@ -56,6 +57,12 @@ export class ValueMask {
 		}
 		return this.#placeholders.get(secret) ?? '';
 	}
+}
+
+/** Whether the text of an editor has a secret besides the placeholders. */
+export function hasTypedSecret(key: Uint8Array, edited: string): boolean {
+	const text = edited.replace(/\(removed \d+\)/g, removed);
+	return findSecretSpans(key, text).some(span => text.slice(...span) !== removed);
 }
 
 /** An editor has no single carriage returns, either. */

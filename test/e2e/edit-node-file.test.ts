@@ -221,7 +221,11 @@ describe('Editing the file of a node @release', function () {
 
 	it('keeps the text of an edit that is put back, and stores no secret', async () => {
 		const before = await onNode();
-		await editor('later').click();
+		// Without Auto Save, VS Code would store the unsaved text.
+		const settings = join(dir, 'server', 'data', 'Machine', 'settings.json');
+		writeFileSync(settings, readFileSync(settings, 'utf8').replace('"afterDelay"', '"off"'));
+		await window.reload();
+		await editor('later').click({ timeout: 60_000 });
 		await append('\nExecStartPre=/bin/false\n# password=typed-zq9\n');
 		await save();
 		await runPlan();

@@ -1,11 +1,13 @@
 import { commands, languages, window, workspace, type TextDocument, type Uri } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { hasTypedSecret } from '../../keys/value-mask.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
 import { printable } from '../../storage/inspect/printable.ts';
 import type { App } from '../app.ts';
 import { onDidSaveExplicitly } from '../documents/explicit-save.ts';
+import { saveTypedSecrets } from '../documents/typed-secrets.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { changeKey, describeConflict, storedText } from './change-key.ts';
 import { findConnectionOf, type KeyTarget } from './keys-of.ts';
@@ -76,6 +78,10 @@ function register(): ValueDrafts {
 	workspace.registerFileSystemProvider(valueScheme, drafts, { isCaseSensitive: true });
 	languages.registerCodeLensProvider({ scheme: valueScheme }, drafts);
 	onDidSaveExplicitly(valueScheme, uri => commands.executeCommand('quorum.editKey', uri));
+	saveTypedSecrets(valueScheme, document => {
+		const name = drafts.find(document.uri)?.name;
+		return name !== undefined && hasTypedSecret(bytesOf(name), document.getText());
+	});
 	return drafts;
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
-import { ValueMask } from '../../../src/keys/value-mask.ts';
+import { hasTypedSecret, ValueMask } from '../../../src/keys/value-mask.ts';
 import { decodeValue } from '../../../src/storage/format/decoded-value.ts';
 
 const key = Buffer.from('/app/config');
@@ -77,4 +77,14 @@ describe('A value in an editor', () => {
 		});
 		await fc.assert(property, { seed: 1, numRuns: 1000 });
 	});
+});
+
+describe('The text of an editor', () => {
+	for (const stored of ['host: db\npassword: hunter2\n', '{"host": "db", "password": "hunter2"}']) {
+		it(`has a typed secret only when one replaces the placeholder: ${JSON.stringify(stored)}`, () => {
+			const shown = new ValueMask(key).show(stored);
+			assert.equal(hasTypedSecret(key, shown), false);
+			assert.equal(hasTypedSecret(key, shown.replace('(removed 1)', 'Tr0ub4dor')), true);
+		});
+	}
 });

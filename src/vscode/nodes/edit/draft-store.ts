@@ -71,7 +71,7 @@ export class DraftStore {
 	}
 }
 
-function withoutTypedSecrets(draft: NodeDraft): string {
+export function withoutTypedSecrets(draft: NodeDraft): string {
 	const hidden = hideSecrets(draft, draft.text, '').split('\n');
 	const unchanged = new Set(draft.base.split('\n'));
 	const lines = draft.text.split('\n').map((line, index) => {

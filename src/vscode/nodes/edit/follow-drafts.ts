@@ -2,11 +2,13 @@ import { Disposable } from 'vscode';
 import { ExpectedError } from '../../../base/errors.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
 import type { App } from '../../app.ts';
+import { saveTypedSecrets } from '../../documents/typed-secrets.ts';
 import { showDraftMarkers } from './draft-markers.ts';
 import { showDraftStatus } from './draft-status.ts';
 import { withReading } from './draft-text.ts';
-import type { NodeDraft } from './draft-store.ts';
+import { withoutTypedSecrets, type NodeDraft } from './draft-store.ts';
 import { documentOf, findState, readDrafts, uriOf, type NodeDrafts } from './node-drafts.ts';
+import { draftScheme } from './schemes.ts';
 import type { TextFiles } from './text-files.ts';
 
 /** Quorum default. */
@@ -23,6 +25,11 @@ export async function followDrafts(app: App, files: TextFiles): Promise<NodeDraf
 	app.editing.own(
 		Disposable.from(
 			drafts.onDidChange(draft => files.refresh(uriOf(draft))),
+			saveTypedSecrets(draftScheme, document => {
+				const draft = drafts.at(document.uri);
+				const text = document.getText();
+				return draft !== undefined && withoutTypedSecrets({ ...draft, text }) !== text;
+			}),
 			showDraftStatus(drafts),
 			showDraftMarkers(app, drafts),
 			rereadAfterDiagnoses(app, drafts),
