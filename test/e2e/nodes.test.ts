@@ -166,8 +166,13 @@ describe('A window during an outage @release', () => {
 		await window.screenshot('explain-paste');
 	});
 
-	it('explains the selection of the terminal, and leaves the clipboard as it was', async () => {
-		await window.page.evaluate("navigator.clipboard.writeText('milk and bread')");
+	it('explains the selection of the terminal, and leaves an image on the clipboard', async () => {
+		await window.page.evaluate(`(async () => {
+			const canvas = new OffscreenCanvas(1, 1);
+			canvas.getContext('2d');
+			const text = new Blob(['milk and bread'], { type: 'text/plain' });
+			await navigator.clipboard.write([new ClipboardItem({ 'image/png': await canvas.convertToBlob(), 'text/plain': text })]);
+		})()`);
 		await window.runCommand('Terminal: Create New Terminal');
 		const screen = window.page.locator('.terminal .xterm-screen');
 		await screen.click();
@@ -180,7 +185,8 @@ describe('A window during an outage @release', () => {
 		await window.page.keyboard.press('Enter');
 		await headline(/expired/).waitFor();
 		await window.screenshot('explain-terminal');
-		assert.equal(await window.page.evaluate('navigator.clipboard.readText()'), 'milk and bread');
+		const types = await window.page.evaluate<string[]>('navigator.clipboard.read().then(([item]) => item.types)');
+		assert.deepEqual(types.toSorted(), ['image/png', 'text/plain']);
 	});
 
 	it('knows no cause in other text of the clipboard', async () => {
