@@ -31,4 +31,4 @@ runs:
         echo "::add-matcher::$ACTION/scripts/github-matcher.json"
         read -r -d '' -a paths <<< "$PATHS" || true
         read -r -d '' -a patterns <<< "$EXCLUDE" || true
-        "$ACTION/scripts/quorum.sh" lint --fail-on "$FAIL_ON" "${patterns[@]/#/--exclude=}" -- "${paths[@]}"
+        "$ACTION/scripts/quorum.sh" lint --allow-unrelated --fail-on "$FAIL_ON" "${patterns[@]/#/--exclude=}" -- "${paths[@]}"

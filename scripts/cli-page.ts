@@ -9,7 +9,7 @@ In general, 0 means success, 1 means that Quorum found a problem, and 2 means th
 |---|---|---|
 | \`diagnose\` | A finding at or above \`--fail-on\` (default: \`error\`), or a cause that says "act now" or "act now if" | No member, API server or host responded, or no check had data. Without a problem: most checks could not run\\*, or Kubernetes, etcd, a host or a file could not be read\\* |
 | \`inspect\` | The same. With a view such as \`keys\`: the file is damaged | No check had data. Without a problem: no known cause\\*, or a file was not read\\* |
-| \`lint\` | A finding at or above \`--fail-on\` | All relevant files are unreadable. Without a problem: one of them [could not be read](lint.md#files-that-are-not-checked)\\*, \`--migrate\` refused a file, or a running kubelet watches a file that would change |
+| \`lint\` | A finding at or above \`--fail-on\` | All relevant files are unreadable. A named file [could not be read](lint.md#files-that-are-not-checked)\\*, or no file was checked\\*. Without a problem: a file in a folder could not be read\\*, \`--migrate\` refused a file, or a running kubelet watches a file that would change |
 | \`lint --render\` | | The file is not valid YAML, or has no control plane |
 | \`upgrade-check\` | Something must be fixed before the upgrade | Without a problem: Quorum could not see enough |
 | \`events\`, \`capi describe\` | An event or an object at or above \`--fail-on\` | |

@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander';
 import { mayBePatch } from '../config/analysis/patch-names.ts';
+import { isHostsFile } from '../config/analysis/relevance.ts';
 import { findPatternMistake } from '../config/node/pattern-mistake.ts';
 import { defaultSettings } from '../engine/check.ts';
 import { isNothingKnown } from '../engine/diagnose.ts';
@@ -19,6 +20,7 @@ interface LintFlags {
 	readonly kubernetesVersion?: string;
 	readonly etcdVersion?: string;
 	readonly exclude?: readonly string[];
+	readonly allowUnrelated?: boolean;
 	readonly fix?: boolean;
 	readonly migrate?: boolean;
 	readonly render?: boolean;
@@ -36,6 +38,12 @@ export function lintCommand(exit: (code: number) => void): Command {
 			'--exclude <pattern>',
 			t('files or folders to leave out, by name or path, with *, ** and ?; can be repeated'),
 			(pattern, earlier: readonly string[] = []) => [...earlier, pattern],
+		)
+		.addOption(
+			// pre-commit sets this variable, and passes all changed files.
+			new Option('--allow-unrelated', t('do not fail for files of other programs, or if no file is checked')).env(
+				'PRE_COMMIT',
+			),
 		)
 		.option('--fix', t('fix problems automatically, preserving comments and formatting'))
 		.option('--migrate', t('migrate kubeadm files to the latest API version, preserving comments and formatting'))
@@ -64,7 +72,10 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 	if ((flags.fix || flags.migrate) && paths.includes('-')) {
 		throw new ExpectedError(t('--fix and --migrate cannot change standard input. Specify a file.'));
 	}
-	const { files, skipped } = await readFiles(paths, flags.exclude);
+	const read = await readFiles(paths, flags.exclude);
+	const { hasUnreadFile, listBrokenJson } = await import('../config/lint/named-files.ts');
+	const named = new Set(flags.allowUnrelated ? paths.filter(isHostsFile) : [...paths, stdin]);
+	const files = await withScripts(read.files, paths, flags);
 	const packed = flags.fix || flags.migrate ? files.filter(({ isPacked }) => isPacked) : [];
 	packed.forEach(({ path }) => notify(t('{0} is packed and is not changed.', path)));
 	const plain = files.filter(file => !packed.includes(file));
@@ -75,17 +86,30 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 		[...fixed.files, ...packed],
 		paths,
 		options,
-		skipped,
+		[...read.skipped, ...listBrokenJson(fixed.files, named)],
 		new AbortController().signal,
 		({ path }) => showStatus(t('Checking {0}', path)),
 	);
 	showStatus('');
 	await print(renderLint(run, flags.format, version));
-	if (isNothingKnown(run.report)) {
+	const mayFail = flags.failOn !== 'never';
+	if (isNothingKnown(run.report) || (mayFail && hasUnreadFile(run.set, named))) {
 		return 2;
 	}
-	const isIncomplete = migrated.isRefused || fixed.isRefused || (run.isUnreadable && flags.failOn !== 'never');
+	if (mayFail && run.isNothing && !flags.allowUnrelated) {
+		notify(t('No file was checked. If that is expected, as in a hook, add --allow-unrelated.'));
+		return 2;
+	}
+	const isIncomplete = migrated.isRefused || fixed.isRefused || (run.isUnreadable && mayFail);
 	return failsOn(run.report, flags.failOn) || (isIncomplete ? 2 : 0);
+}
+
+async function withScripts(files: Files, paths: readonly string[], flags: LintFlags): Promise<Files> {
+	if (!flags.fix && !flags.migrate) {
+		return files;
+	}
+	const { withEditingScripts } = await import('../config/node/editing-scripts.ts');
+	return withEditingScripts(files, paths, flags.exclude ?? []);
 }
 
 async function renderFromTerminal(paths: readonly string[], flags: LintFlags): Promise<number> {
@@ -151,6 +175,11 @@ async function fixAll(sources: Files, options: Options): Promise<Changed> {
 			notify(t('{0}: {1} fixed.', before.path, fixed));
 		} else {
 			isRefused = true;
+		}
+	}
+	for (const { file } of results.filter(each => each.left > 0)) {
+		if (file.source.editedBy !== undefined) {
+			notify(t('{0}: its settings were not changed, because {1} edits it.', file.source.path, file.source.editedBy));
 		}
 	}
 	const left = results.reduce((sum, result) => sum + result.left, 0);

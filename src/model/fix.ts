@@ -52,6 +52,8 @@ const edit = v.variant('kind', [
 	v.object({ kind: v.literal('repairLines'), document: text, stray }),
 	/** Converts a map of names to a list of `{name, value}`, or back. */
 	v.object({ kind: v.literal('reshape'), ...site, to: v.picklist(['map', 'list']) }),
+	/** Moves the comments at the start of the file below its first `---`. */
+	v.object({ kind: v.literal('moveBelowSeparator'), document: text }),
 	/** Deletes the document and its separator; its comments stay. */
 	v.object({ kind: v.literal('deleteDocument'), document: text }),
 ]);
@@ -62,7 +64,7 @@ const fixSafety = v.object({
 	 * which can mean only one thing. A misspelled key that the program ignores is neither: its fix activates a setting.
 	 */
 	reason: v.picklist(['sameSettings', 'onlyResult']),
-	/** The program whose release must be known, such as `kubeadm` or `etcd`. Missing if the reason holds for all releases. */
+	/** The program whose release must be known, such as `etcd`. Missing if the reason holds for all releases. */
 	releaseOf: v.exactOptional(text),
 });
 

@@ -15,11 +15,13 @@ networking:
 apiServer:
   extraArgs:
     # who may do what
-    authorization-mode: "Node,RBAC"
+    - name: authorization-mode
+      value: "Node,RBAC"
 etcd:
   local:
     extraArgs:
-      quota-backend-bytes: "8589934592"
+      - name: quota-backend-bytes
+        value: 8589934592
 `;
 
 const fixed = `# The control plane.

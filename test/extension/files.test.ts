@@ -31,7 +31,7 @@ function ours(document: TextDocument) {
 }
 
 describe('An edited file', () => {
-	it('has problems at the wrong words, until all are fixed', async () => {
+	it('has problems at the wrong words, and Fix All leaves the one whose fix changes the structure', async () => {
 		const document = await workspace.openTextDocument({ language: 'yaml', content: broken });
 		const shown = await eventually('problems', () => (ours(document).length === 2 ? ours(document) : undefined));
 		assert.deepEqual(shown.map(({ range }) => document.getText(range)).sort(), [
@@ -45,8 +45,8 @@ describe('An edited file', () => {
 		assert.ok(quick.some(({ title }) => title === 'Convert to a list' || title.startsWith('Use "10.244')));
 
 		assert.ok(await fixAll(document));
-		assert.match(document.getText(), /- name: quota-backend-bytes\n {8}value: "8589934592" # 8 GiB/);
-		await eventually('no problem', () => (ours(document).length === 0 ? true : undefined));
+		assert.equal(document.getText(), broken.replace('16, fd00', '16,fd00'));
+		await eventually('one problem', () => (ours(document).length === 1 ? true : undefined));
 	});
 
 	it('can be fixed directly after a change, as when it is saved', async () => {

@@ -12,6 +12,8 @@ export interface FolderWalk {
 	readonly signal?: AbortSignal;
 	/** Whether to leave out an entry, and all below it. */
 	readonly skips?: (path: string) => boolean;
+	/** Leaves out the folders below. */
+	readonly isFlat?: boolean;
 }
 
 /**
@@ -28,7 +30,7 @@ export async function* walkFolder(
 	});
 	for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
 		const path = join(folder, entry.name);
-		if (!walk.skips?.(path)) {
+		if (!walk.skips?.(path) && !(walk.isFlat && entry.isDirectory())) {
 			yield* entry.isDirectory() ? walkFolder(path, walk) : [{ path, entry }];
 		}
 	}

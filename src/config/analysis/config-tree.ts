@@ -7,6 +7,9 @@ import { switchOf } from './go-scalar.ts';
 /** The kind of a document that stands for templates in a file whose other documents are checked. */
 export const skippedKind = 'other/(template)';
 
+/** Ends the ID of the empty document that the comments above the first `---` of a file are. */
+export const headerSuffix = '#comment-0';
+
 /** A node and its path. */
 export interface Site {
 	readonly document: ConfigDocument;

@@ -26,8 +26,12 @@ export function isRelevant(text: string, path = ''): boolean {
 		isRancherConfig(path) ||
 		mayBePatch(path) ||
 		isStaticPodPath(path) ||
-		/(?:^|[/\\])hosts\.json$/.test(path)
+		isHostsFile(path)
 	);
+}
+
+export function isHostsFile(path: string): boolean {
+	return /(?:^|[/\\])hosts\.json$/.test(path);
 }
 
 /** Whether a file has objects that a finding of a running cluster can be about. */

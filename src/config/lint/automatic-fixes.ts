@@ -9,8 +9,7 @@ import { hasOpenVersion } from '../analysis/kubernetes-in.ts';
 import type { ParsedFile } from '../parse/index.ts';
 import { isPatchLike } from '../patches/find-patches.ts';
 import { componentsOf } from '../schema/components.ts';
-import { gapOf, schemaGapOf } from '../schema/coverage.ts';
-import { newestMinor } from '../schema/flags/kubernetes-flags.ts';
+import { gapOf } from '../schema/coverage.ts';
 import { etcdOf } from '../schema/targets.ts';
 import { findHome } from './document-homes.ts';
 import { hasPlaceholder, isSafeUnattended } from './fix-guard.ts';
@@ -94,9 +93,6 @@ function isReleaseKnown(program: string, document: ConfigDocument, around: Surro
 	// kubeadm resolves a label such as `stable-1.30` itself, whatever the user assumes for files without a version.
 	if (around.bundle.some(hasOpenVersion)) {
 		return false;
-	}
-	if (program === 'kubeadm') {
-		return !schemaGapOf(around, newestMinor);
 	}
 	const isAssumed = isOfKubeadm && program === 'etcd' && etcdOf(document, around)?.source === 'newest';
 	return !isAssumed && componentsOf(root, around, program).every(component => !gapOf(component));

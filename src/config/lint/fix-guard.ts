@@ -52,16 +52,19 @@ export function findLine(document: string, path: YamlPath, { source, documents }
 }
 
 /**
- * Whether a fix may be applied without a person who reads it. Another script can work on the result of this one, so an
- * embedded text keeps its shape, and is not changed at all if its own script works on it.
+ * Whether a fix may be applied without a person who reads it. A script that Quorum does not see can work on the result, so
+ * a file keeps its structure, and an embedded text also its lines. If a script is known to work on it, no setting changes.
  */
 export function isSafeUnattended({ edits }: Fix, file: ParsedFile): boolean {
 	return edits.every(edit => {
-		const document = file.embedded && file.configs.find(({ id }) => id === edit.document);
+		if (edit.kind === 'moveBelowSeparator') {
+			return true;
+		}
+		if (reshaping.includes(edit.kind) || file.source.editedBy !== undefined) {
+			return false;
+		}
 		const isInLine = edit.kind === 'rename' || edit.kind === 'set';
-		return (
-			!document || (isInLine && !findNewApi(edit, document) && !findYamlText(file, document.id)?.embedded?.laterUse)
-		);
+		return !file.embedded || (isInLine && !findYamlText(file, edit.document)?.embedded?.laterUse);
 	});
 }
 
@@ -90,6 +93,13 @@ function whyUncertain(
 	const newApi = findNewApi(edit, document);
 	if (laterUse && (newApi !== undefined || reshaping.includes(edit.kind) || isKeyUsed(edit, file))) {
 		return describeLaterUse(laterUse, file);
+	}
+	const { editedBy } = file.source;
+	if (editedBy !== undefined && newApi !== undefined) {
+		return t(
+			'{0} edits this file, and may not match it after the change. Change both by hand, or leave that script out with --exclude and correct it afterward.',
+			editedBy,
+		);
 	}
 	if (newApi !== undefined) {
 		const bundle = file.configs.filter(each => each.bundle === document.bundle);

@@ -42,6 +42,8 @@ export interface LintRun {
 	readonly set: ManifestSet;
 	/** Whether a file could not be read or parsed. Not for templates, which become configuration only when rendered. */
 	readonly isUnreadable: boolean;
+	/** Whether no file has a document that a check reads. */
+	readonly isNothing: boolean;
 }
 
 /** Lints files without sending requests. Findings have their location; suppressed ones are omitted. */
@@ -84,7 +86,13 @@ export function lintParsed(
 		isNothing ? withoutPassed(report, isUnreadable) : weighFindings(report, set),
 		lintedWorkspace(set, skipped),
 	);
-	return { report: uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed, facts, set, isUnreadable };
+	return {
+		report: uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed,
+		facts,
+		set,
+		isUnreadable,
+		isNothing,
+	};
 }
 
 function noteOwnVersions(documents: readonly ConfigDocument[], { kubernetes = '' }: Targets): string[] {

@@ -24,7 +24,7 @@ export function* selectByContent(paths: readonly string[]): Generator<void, stri
 }
 
 /** Empty for a binary file, and for one that cannot be read: nothing suggests that it matters. */
-function readStart(path: string): string {
+export function readStart(path: string): string {
 	const head = readHead(path, headBytes) ?? new Uint8Array();
 	const { text } = decodeFile(head);
 	if (text.includes('\0')) {

@@ -154,7 +154,7 @@ async function readOne(found: Found, skipped: string[], limits: Limits): Promise
 		}
 		// A hook names every changed file, also a large lock file.
 		if (error instanceof ReadError && (await isLargeAndUnrelated(found, limits))) {
-			return [];
+			return within === undefined ? unread(t('it is too large, and does not start like a configuration.')) : [];
 		}
 		if (within === undefined) {
 			throw error;

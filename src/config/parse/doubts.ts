@@ -1,4 +1,5 @@
 import { memoize } from '../../base/memoize.ts';
+import { isPlaceholder } from '../../base/placeholder.ts';
 import type { Doubt } from '../../model/doubt.ts';
 import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
 import { fieldAt, isOpaque, rootOf } from '../analysis/config-tree.ts';
@@ -42,9 +43,12 @@ function findInName({ path }: SourceFile): Doubt | undefined {
 	return hasPatchType(path) ? { sign: 'kubeadm-patch', evidence: readFileName(path) } : undefined;
 }
 
+export function isManualName(path: string): boolean {
+	return /\.(?:mdx?|markdown|rst|adoc|org|html?)$/i.test(path);
+}
+
 function findInManual({ path, text }: SourceFile, embedded: Reading['embedded']): Doubt | undefined {
-	const isManual =
-		/\.(?:mdx?|markdown|rst|adoc|org|html?)$/i.test(path) || (embedded && /^\s{0,20}(?:```|~~~)/m.test(text));
+	const isManual = isManualName(path) || (embedded && /^\s{0,20}(?:```|~~~)/m.test(text));
 	return isManual ? { sign: 'example', evidence: '' } : undefined;
 }
 
@@ -61,7 +65,13 @@ export function findInFolders(below: string, text: string): Doubt | undefined {
 	// With variables, it is known which values a tool replaces.
 	const isKnown = /[$%]\{|\{\{|\{%|<%/.test(text) || /\.(?:j2|jinja2?|tftpl|erb)$/.test(below);
 	const templates = isKnown ? undefined : /(?:^|\/)(templates?)\//.exec(below)?.[1];
-	return templates === undefined ? undefined : { sign: 'template-folder', evidence: templates };
+	return templates !== undefined && hasMarker(text) ? { sign: 'template-folder', evidence: templates } : undefined;
+}
+
+/** Whether a text has a word that a tool may replace. Comments and the names of a container's variables do not count. */
+function hasMarker(text: string): boolean {
+	const words = text.replace(/(?<!\S)#(?!\{|#\w+##).*|- name: .*/g, '').match(/<[^<>\n]*>|[^\s"',=[\]]+/g) ?? [];
+	return words.some(word => !/^ETCD_\w+$|^KUBE\w+_(?:ARGS|OPTS)$|^\}+$/.test(word) && isPlaceholder(word));
 }
 
 /** The start of a script or a here-document, or a usual command at the margin. */

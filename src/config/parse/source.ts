@@ -10,6 +10,8 @@ export interface SourceFile {
 	readonly whyNotRead?: string;
 	/** What its surroundings say against its being final, such as a kustomization that names it. */
 	readonly doubt?: Doubt;
+	/** The file and line of a script that edits it. Looked for only before `--fix` and `--migrate`. */
+	readonly editedBy?: string;
 	/** It is parsed even if no rule reads it. */
 	readonly isWanted?: true;
 	/** Syntax trees are not kept, and are parsed again where a finding needs one. */

@@ -37,7 +37,7 @@ describe('A file after lint --fix', function () {
 		const folder = makeTempDir('fix');
 		cpSync(new URL('../../cases/join-beside-two-patch-releases/input', import.meta.url), folder, { recursive: true });
 		for (const path of ['.', 'join.yaml']) {
-			await runInProcess(['lint', '--fix', path], folder);
+			await runInProcess(['lint', '--fix', '--migrate', path], folder);
 			const { accepts, output } = await validate(await kubeadmOf('1.30'), join(folder, 'join.yaml'));
 			assert.ok(accepts, output);
 		}

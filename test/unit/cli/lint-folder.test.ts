@@ -57,7 +57,7 @@ describe('Lint of a folder', () => {
 
 	it('lets a hook pass that names an encrypted file', async () => {
 		write('secrets.yaml', Buffer.from('8c0d04090302ff', 'hex'));
-		assert.equal((await lint('secrets.yaml')).code, 0);
+		assert.equal((await lint('--allow-unrelated', 'secrets.yaml')).code, 0);
 	});
 });
 

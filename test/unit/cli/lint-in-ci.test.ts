@@ -18,6 +18,13 @@ function makeCheckout(folder: string): string {
 	return checkout;
 }
 
+const unrelated: Readonly<Record<string, string>> = {
+	'web/tsconfig.json': '{\n// For the etcd dashboard\n}\n',
+	'web/empty.json': '',
+	'web/vault.yml': '$ANSIBLE_VAULT;1.1;AES256\n3132\n',
+	'web/values.yaml': 'replicas: 2\n',
+};
+
 describe('Lint in CI', function () {
 	this.timeout(120_000);
 	const folder = makeTempDir('ci');
@@ -32,6 +39,8 @@ describe('Lint in CI', function () {
 		mkdirSync(workspace);
 		const fixture = (name: string) => text(`test/fixtures/config/${name}.yaml`);
 		writeFileSync(join(workspace, 'bad file.yaml'), fixture('advertise-address-invalid'));
+		mkdirSync(join(workspace, 'web'));
+		Object.entries(unrelated).forEach(([path, content]) => writeFileSync(join(workspace, path), content));
 		writeFileSync(join(workspace, 'quota.yaml'), fixture('etcd-quota-doubtful'));
 	});
 	after(() => removeTempDir(folder));
@@ -79,6 +88,20 @@ describe('Lint in CI', function () {
 
 	it('passes the action if problems should only be shown', () => {
 		assert.equal(runAction({ paths: '.', 'fail-on': 'never' }).status, 0);
+	});
+
+	it('passes the action and the hook on files of other programs', () => {
+		const paths = Object.keys(unrelated).join(' ');
+		const [{ entry }] = parse(text('.pre-commit-hooks.yaml'));
+		assert.equal(runAction({ paths: 'web' }).status, 0);
+		assert.equal(runAction({ paths }).status, 0);
+		assert.equal(run(`'${checkout}'/${entry} ${paths}`).status, 0);
+	});
+
+	it('passes a local hook without options on such files, by the variable that pre-commit sets', () => {
+		const command = `'${checkout}'/scripts/quorum.sh lint ${Object.keys(unrelated).join(' ')}`;
+		assert.equal(run(command, { PRE_COMMIT: '1' }).status, 0);
+		assert.equal(run(command).status, 2);
 	});
 
 	it('runs as a pre-commit hook on the files that it selects', () => {

@@ -149,7 +149,7 @@ describe('quorum lint on large and unreadable files', function () {
 	it('counts a file of Ansible Vault as not checked, but lets a hook pass', async () => {
 		write('good.yaml', good);
 		write('vault.yml', '$ANSIBLE_VAULT;1.1;AES256\n3132\n');
-		for (const paths of [['.'], ['vault.yml']]) {
+		for (const paths of [['.'], ['--allow-unrelated', 'vault.yml']]) {
 			const { code, stdout } = await run(...paths);
 			assert.match(stdout, /ansible-vault decrypt[^]*Could not check 1 file\.\n$/);
 			assert.equal(code, 0);
@@ -162,8 +162,8 @@ describe('quorum lint on large and unreadable files', function () {
 		write('pnpm-lock.yaml', stringify({ packages }));
 		write('data.json', '[{"name": "etcd"}, ', 65 * mebibyte);
 		write('good.yaml', good);
-		for (const paths of [['.'], readdirSync(folder)]) {
-			assert.deepEqual(await run(...paths), { code: 0, stdout: 'No problems found.\n', stderr: '' });
-		}
+		assert.deepEqual(await run('.'), { code: 0, stdout: 'No problems found.\n', stderr: '' });
+		assert.equal((await run('--allow-unrelated', ...readdirSync(folder))).code, 0);
+		assert.equal((await run('good.yaml', 'data.json')).code, 2);
 	});
 });

@@ -1,6 +1,5 @@
-import { automaticIfOnly } from '../../analysis/automatic-fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { entriesOf, itemSites, problemAt } from '../../analysis/config-tree.ts';
+import { problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
 import { shapeOf } from '../../schema/config-fields.ts';
 import { mismatchesOf } from '../../schema/decode.ts';
@@ -27,9 +26,7 @@ export default configCheck({
 					title,
 					edits: [{ document: site.document.id, kind: 'reshape', path: site.path, to: expected }],
 				} as const;
-				// A map has no place for other fields of an item.
-				const isLossless = itemSites(site).every(item => entriesOf(item).length === 2);
-				yield problemAt(site, message, { part: 'key', fix: automaticIfOnly(isLossless, fix) });
+				yield problemAt(site, message, { part: 'key', fix });
 			}
 		}
 	},

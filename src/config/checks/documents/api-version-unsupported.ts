@@ -1,6 +1,5 @@
-import { automaticIfSame } from '../../analysis/automatic-fix.ts';
 import { configCheck, isWhole, type Surroundings } from '../../analysis/config-check.ts';
-import { fieldAt, isOpaque, problemAt, rootOf, setFix, textAt, type Site } from '../../analysis/config-tree.ts';
+import { fieldAt, isOpaque, problemAt, setFix, textAt, type Site } from '../../analysis/config-tree.ts';
 import { isIncomplete } from '../../../model/doubt.ts';
 import type { ConfigDocument } from '../../../model/facts.ts';
 import type { Problem, Severity } from '../../../model/finding.ts';
@@ -9,7 +8,6 @@ import { apiVersionsOf } from '../../schema/config-fields.ts';
 import { migrationOf, newestApi } from '../../schema/kubeadm-migration.ts';
 import { kubeadmApis, newestKubernetes } from '../../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../../schema/targets.ts';
-import { unknownFieldsOf } from '../../schema/unknown-fields.ts';
 import { asRemoved, asUnknown, schemaGapOf, type Gap } from '../../schema/coverage.ts';
 import { newestMinor } from '../../schema/flags/kubernetes-flags.ts';
 
@@ -161,8 +159,6 @@ function migrating(
 		const reason = t('Automatic migration is not possible: {0}', migration.refusal);
 		return problemAt(site, `${message} ${reason}`, { severity });
 	}
-	// kubeadm ignores a field of a newer API version, until the file is migrated.
-	const activatesField = bundle.some(each => [...unknownFieldsOf(rootOf(each))].some(({ elsewhere }) => elsewhere));
 	const fix = { title: t('Migrate the file to {0}', to), edits: migration.edits };
-	return problemAt(site, message, { severity, fix: automaticIfSame(!activatesField, fix, 'kubeadm') });
+	return problemAt(site, message, { severity, fix });
 }

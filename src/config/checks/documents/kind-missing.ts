@@ -1,7 +1,8 @@
 import { automaticIfSame } from '../../analysis/automatic-fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { entriesOf, fieldAt, isSet, problemAt, type Site } from '../../analysis/config-tree.ts';
+import { entriesOf, fieldAt, headerSuffix, isSet, problemAt, type Site } from '../../analysis/config-tree.ts';
 import { hasKubeadmDocument, isReadByKubeadm } from '../../analysis/kubeadm-bundle.ts';
+import type { Problem } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
 
 /** kubeadm rejects a document without apiVersion and kind, even if it contains only comments. */
@@ -24,7 +25,7 @@ export default configCheck({
 	],
 	wholes: true,
 	*each(root, around) {
-		const { id, kind, apiVersion } = root.document;
+		const { kind, apiVersion } = root.document;
 		const isOwn = /^kube(?:adm|let|proxy)\//.test(kind);
 		const isNamed = apiVersion !== '' && isSet(fieldAt(root, 'kind'));
 		// Reads other documents only if there is a problem, so that results of most documents stay cached.
@@ -36,10 +37,7 @@ export default configCheck({
 			return;
 		}
 		if (kind === 'empty') {
-			const fix = { title: t('Remove the separator'), edits: [{ document: id, kind: 'deleteDocument' }] } as const;
-			yield problemAt(root, t('kubeadm reads this as a separate document without kind and apiVersion.'), {
-				fix: automaticIfSame(true, fix),
-			});
+			yield emptyProblem(root);
 		} else if (isNothing(root)) {
 			yield problemAt(root, t('This document has no kind.'));
 		} else if (!isOwn && isOfKubernetes(apiVersion) && (hasKubeadmDocument(bundle) || !apiVersion.includes('/'))) {
@@ -58,6 +56,21 @@ export default configCheck({
 		}
 	},
 });
+
+/** A script can cut the file at its first separator, so comments above that one move, and the separator stays. */
+function emptyProblem(root: Site): Problem {
+	const { id } = root.document;
+	const message = t('kubeadm reads this as a separate document without kind and apiVersion.');
+	if (!id.endsWith(headerSuffix)) {
+		const edits = [{ document: id, kind: 'deleteDocument' }] as const;
+		return problemAt(root, message, { fix: { title: t('Remove the separator'), edits } });
+	}
+	const edits = [{ document: id, kind: 'moveBelowSeparator' }] as const;
+	return problemAt(root, message, {
+		remedy: t('Move the comment below the separator "---".'),
+		fix: automaticIfSame(true, { title: t('Move the comment below the separator'), edits }),
+	});
+}
 
 /** False for groups of other programs, such as `apps.sealos.io/v1beta1`: they read the file, and pass the rest to kubeadm. */
 function isOfKubernetes(apiVersion: string): boolean {

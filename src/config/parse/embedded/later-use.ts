@@ -47,6 +47,11 @@ export function findLaterUse(host: Host, enclosure: Enclosure): LaterUse | undef
 	return uses.find(use => use.kind === 'appends') ?? uses.find(use => use.kind === 'edits') ?? uses[0];
 }
 
+/** The offset of the first command that edits or extends the file with this name, or a copy of it. */
+export function findEditOf(host: Host, name: string): number | undefined {
+	return [...listUses(host, [], [name])].find(({ kind }) => kind !== 'unknown')?.offset;
+}
+
 /** Where the command or the field that has the text puts it. */
 interface Destination {
 	/** Names without their folders. */

@@ -123,6 +123,9 @@ function editOf(edit: FixEdit, document: ManifestDocument, file: ParsedFile): re
 	if (edit.kind === 'deleteDocument') {
 		return deleteDocument(document, text);
 	}
+	if (edit.kind === 'moveBelowSeparator') {
+		return moveBelowSeparator(text);
+	}
 	// Directives in the value of another document are not visible in the file.
 	const hasHiddenBranches = root?.source.isEmbedded && root.source.hasBranches;
 	if (!root || (hasHiddenBranches && !['rename', 'set'].includes(edit.kind))) {
@@ -233,6 +236,12 @@ function deleteDocument(document: ManifestDocument, text: string): readonly Text
 	const isFirst = !before || text.slice(0, before.index).trim() === '';
 	const separator = own ?? (isFirst ? after : before);
 	return separator && [{ start: separator.index, end: separator.index + separator[0].length, text: '' }];
+}
+
+/** Undefined if the file starts with more than comments, such as a directive. */
+function moveBelowSeparator(text: string): readonly TextEdit[] | undefined {
+	const [all, comments, separator] = /^((?:[ \t]*(?:#.*)?\r?\n)+)(---[ \t]*(?:#.*)?\r?\n)/.exec(text) ?? [];
+	return all === undefined ? undefined : [{ start: 0, end: all.length, text: `${separator}${comments}` }];
 }
 
 /** Adds a document at the end of a file; not possible in JSON. */

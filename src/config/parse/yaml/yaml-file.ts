@@ -2,7 +2,7 @@ import { memoize } from '../../../base/memoize.ts';
 import { splitScript, splitWords } from '../../../base/shell/shell-words.ts';
 import type { ConfigDocument } from '../../../model/facts.ts';
 import type { YamlPath } from '../../../model/finding.ts';
-import { skippedKind } from '../../analysis/config-tree.ts';
+import { headerSuffix, skippedKind } from '../../analysis/config-tree.ts';
 import { hasPatchType, mayBePatch } from '../../analysis/patch-names.ts';
 import { anchorsOf, type Anchors } from '../anchors.ts';
 import type { EmbeddedText } from '../embedded/embedded-texts.ts';
@@ -238,7 +238,9 @@ function understand(document: ManifestDocument, root: Root, { path, text }: Sour
 
 /** IDs of empty documents do not affect those of documents with content. */
 function emptyDocument({ path, text }: SourceFile, { start, end }: Range, index: number) {
-	const id = `${path}#${/^\s*#/.test(text.slice(start, end)) ? 'comment' : 'empty'}-${index + 1}`;
+	const isComment = /^\s*#/.test(text.slice(start, end));
+	const isHeader = isComment && text.slice(0, start).trim() === '';
+	const id = isHeader ? path + headerSuffix : `${path}#${isComment ? 'comment' : 'empty'}-${index + 1}`;
 	const document: ManifestDocument = { id, syntax: [], find: () => ({ start, end, isExact: true }) };
 	const root = { kind: 'map' as const, entries: [] };
 	return {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { decodeFile } from '../../../../src/base/file-text.ts';
 import { fixFiles } from '../../../../src/config/lint/fix-files.ts';
-import { migrateFile } from '../../../../src/config/lint/migrate.ts';
+import { migrateFile, migrateFiles } from '../../../../src/config/lint/migrate.ts';
 import type { Targets } from '../../../../src/model/facts.ts';
 import { parseHostsFile } from '../../../../src/operations/recovery/hosts-file.ts';
 import { afterFix } from '../after-fix.ts';
@@ -24,9 +24,6 @@ function fixed(text: string, targets: Targets = {}, beside: string[] = [], path 
 	return fixFiles(files, { ...options, targets })[0]?.file.source.text ?? assert.fail();
 }
 
-/** The first minor version of kubeadm that reads an API version. */
-const readSince: Record<string, number> = { 'kubeadm.k8s.io/v1beta3': 22, 'kubeadm.k8s.io/v1beta4': 31 };
-
 /** Whether one letter is added, removed, replaced or swapped, apart from case and separators. */
 function isSlip(a: string, b: string): boolean {
 	let [x = '', y = ''] = [a, b].map(name => name.toLowerCase().replace(/[-_]/g, ''));
@@ -35,11 +32,9 @@ function isSlip(a: string, b: string): boolean {
 	return Math.max(x.length, y.length) <= 1 || (x.length === 2 && y === `${x[1]}${x[0]}`);
 }
 
-/** Fails unless each setting keeps its value. Only a newer API version and the name of a refused flag can differ. */
-function assertSameSettings(text: string, after: string, targets: Targets, about: string): void {
+/** Fails unless each setting keeps its value. Only the name of a refused flag can differ. */
+function assertSameSettings(text: string, after: string, about: string): void {
 	const [old, now] = [settingsInEffect(text), settingsInEffect(after)];
-	const release = [...old].find(([path]) => path.endsWith('/kubernetesVersion'))?.[1] ?? targets.kubernetes ?? '';
-	const minor = Number(/^v?1\.(\d+)/.exec(release)?.[1]);
 	const added = [...now.keys()].filter(path => !old.has(path));
 	for (const [path, value] of old) {
 		const isFlag =
@@ -48,15 +43,9 @@ function assertSameSettings(text: string, after: string, targets: Targets, about
 		// An example has its command twice, so the corrected flag can be there already.
 		const twin = isFlag && !now.has(path) ? [...now.keys()].find(other => isSlip(path, other)) : undefined;
 		const result = now.get(index < 0 ? (twin ?? path) : (added.splice(index, 1)[0] ?? ''));
-		const isMigrated = path.endsWith('/apiVersion') && minor >= (readSince[result ?? ''] ?? Infinity);
-		const isObsolete = /\/(?:useHyperKubeImage|dns\/type)$/.test(path) && result === undefined;
-		assert.ok(result === value || isMigrated || isObsolete, `${path}: ${value} became ${result} in ${about}\n${text}`);
+		assert.ok(result === value, `${path}: ${value} became ${result} in ${about}\n${text}`);
 	}
-	assert.deepEqual(
-		added.filter(path => !path.endsWith('InitConfiguration#1/apiVersion')),
-		[],
-		`${about}\n${text}`,
-	);
+	assert.deepEqual(added, [], `${about}\n${text}`);
 }
 
 /** Changes one of the lines that match. */
@@ -95,7 +84,7 @@ describe('All automatic fixes @ci', function () {
 				const text = vary(fixture.text, pick);
 				const after = text === fixture.text && name !== 'no change' ? text : fixed(text, targets, [], fixture.path);
 				if (after !== text) {
-					assertSameSettings(text, after, targets, `${fixture.path} for ${JSON.stringify(targets)}`);
+					assertSameSettings(text, after, `${fixture.path} for ${JSON.stringify(targets)}`);
 					changed++;
 				}
 			}
@@ -126,13 +115,13 @@ describe('lint --fix', () => {
 		);
 	});
 
-	it('migrates only for a release that the files agree on', () => {
+	it('leaves a migration to --migrate, which makes it only for a release that the files agree on', () => {
 		const isMigrated = (...versions: string[]) =>
-			fixed(
-				joining,
-				{},
-				versions.map(each => cluster(each)),
-			) !== joining;
+			migrateFiles(
+				[joining, ...versions.map(each => cluster(each))].map((text, index) => ({ path: `${index}.yaml`, text })),
+				options,
+			)[0]?.text !== joining;
+		assert.equal(fixed(joining, {}, [cluster('v1.34.3')]), joining);
 		assert.ok(isMigrated('v1.34.0', 'v1.34.3'));
 		for (const versions of [
 			[],
@@ -170,6 +159,9 @@ describe('lint --fix', () => {
 		'a patch for Kustomize': `${current}${twice}metadata:\n  name: a\n`,
 		'a template': `${current}${twice}controlPlaneEndpoint: $ADDRESS\n`,
 		'a value with an anchor': `${current}clusterName: &name 1\nimageRepository: *name\n`,
+		'an old API version': `${cluster('v1.34.3', 'v1beta3')}apiServer:\n  extraArgs:\n    audit-log-maxage: "30"\n`,
+		'arguments as a map': `${current}apiServer:\n  extraArgs:\n    audit-log-maxage: "30"\n`,
+		'a comment between two separators': `${current}---\n# Later\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n`,
 		'a field that a migration would activate': `${cluster('v1.34.3', 'v1beta3')}proxy:\n  disabled: true\n`,
 		'arguments that kubeadm can reorder': `${current}scheduler:\n  extraArgs:\n  - {name: v, value: "4"}\n  - {name: v, value: "2"}\n`,
 	};

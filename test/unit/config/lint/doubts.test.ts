@@ -92,7 +92,7 @@ describe('a document that its program does not read as it is', () => {
 		],
 		'a folder of test data': [{ 'pkg/testdata/k.yaml': faulty }, /"testdata"/],
 		'a folder of a test': [{ 'test/e2e/k.yaml': faulty }, /"test"/],
-		'a folder of templates': [{ 'templates/k.yaml': faulty }, /"templates"/],
+		'a folder of templates': [{ 'templates/k.yaml': `${faulty}clusterName: __NAME__\n` }, /"templates"/],
 		'a foreign image': [{ 'k.yaml': deployment(['example.com/mesh:v1.16.6', 'etcd', '--no-such=1']) }, /"mesh"/],
 	};
 	for (const [name, [tree, sign]] of Object.entries(signs)) {
@@ -113,6 +113,8 @@ describe('a document that its program does not read as it is', () => {
 		'a file beside a broken kustomization': { 'kustomization.yaml': 'patches: [p.yaml', 'p.yaml': plane },
 		'a cluster with the name test': { 'test/k.yaml': faulty },
 		'a folder of a cluster with the name test': { 'clusters/test/kubeadm/k.yaml': faulty },
+		'a plain file among templates': { 'roles/cp/templates/k.yaml': `${faulty}  # TODO: see <the manual>\n` },
+		'plain variables among templates': { 'templates/etcd.env': 'ETCD_NAME=a\nETCD_QUOTA_BACKEND_BYTES=8GB\n' },
 		'a template whose variables are known': { 'templates/k.yaml': `${faulty}clusterName: \${NAME}\n` },
 		'invalid YAML in a patch': { 'kustomization.yaml': 'patches: [{ path: p.yaml }]', 'p.yaml': `${plane}  a: [\n` },
 	};

@@ -72,9 +72,9 @@ describe('A change of the shape of a configuration', () => {
 		assert.equal(migrateFile({ path: 'a.sh', text }).isRefused, true);
 	});
 
-	it('is never automatic in a script, because another script can edit its result', () => {
+	it('is never automatic, because another script can edit its result', () => {
 		assert.equal(afterFix({ path: 'a.sh', text: certain['plain.sh'] ?? '' }), certain['plain.sh']);
-		assert.match(afterFix({ path: 'a.yaml', text: config }) ?? '', /v1beta4/);
+		assert.equal(afterFix({ path: 'a.yaml', text: config }), config);
 	});
 
 	it('is refused for a map with unknown lines in a file that already has the new API version', () => {

@@ -52,7 +52,7 @@ describe('A log is not configuration', () => {
 		const folder = makeTempDir('log');
 		writeFileSync(join(folder, 'etcd.json'), log);
 		for (const path of ['.', 'etcd.json']) {
-			const { code, stdout } = await runInProcess(['lint', path], folder);
+			const { code, stdout } = await runInProcess(['lint', '--allow-unrelated', path], folder);
 			assert.match(stdout, /No control plane configuration files found/);
 			assert.equal(code, 0);
 		}
