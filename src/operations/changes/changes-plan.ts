@@ -78,25 +78,26 @@ export function planOfChanges(
 		: guess && findGuessedFault(guess, context.run);
 	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
 	const title = guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes);
-	const plan = planOfTrials({ title, reasons, fault, prepared, createdAt }, context);
-	const warning = guess?.putBack.warning;
-	return warning === undefined ? plan : { ...plan, warnings: [warning, ...(plan.warnings ?? [])] };
+	const warnings = guess?.putBack.warning === undefined ? [] : [guess.putBack.warning];
+	return planOfTrials({ title, reasons, warnings, fault, prepared, createdAt }, context);
 }
 
 export interface TrialsToPlan extends Pick<ChangesToPlan, 'prepared' | 'createdAt'> {
 	readonly title: string;
 	/** The first notes. */
 	readonly reasons: readonly string[];
+	/** They come before those of `prepared`. */
+	readonly warnings?: readonly string[];
 	readonly fault?: Fault | undefined;
 }
 
 export function planOfTrials(
-	{ title, reasons, fault, prepared, createdAt }: TrialsToPlan,
+	{ title, reasons, warnings: own = [], fault, prepared, createdAt }: TrialsToPlan,
 	{ planId, target, run }: ChangeContext,
 ): Plan {
 	const hosts = new Map(prepared.flatMap(each => each.hosts).map(host => [host.name, host]));
 	const diffs = prepared.flatMap(each => each.diffs);
-	const warnings = [...new Set(prepared.flatMap(each => each.warnings ?? []))];
+	const warnings = [...new Set([...own, ...prepared.flatMap(each => each.warnings ?? [])])];
 	return {
 		id: planId,
 		title,

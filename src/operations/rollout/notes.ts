@@ -30,7 +30,7 @@ export function listHandFlags(files: readonly MergedFile[]): NodeFlag[] {
 }
 
 export function listWarnings(files: readonly MergedFile[]): string[] {
-	return describeEach(
+	const removed = describeEach(
 		files,
 		({ leftOut }) => leftOut,
 		(component, hosts, keys) =>
@@ -41,6 +41,10 @@ export function listWarnings(files: readonly MergedFile[]): string[] {
 				keys,
 			),
 	);
+	const overridden = describeEach(files, listOverridden, (_component, hosts, keys) =>
+		t('A flag or a drop-in of the kubelet on {0} overrides {1}. Remove it there.', hosts, keys),
+	);
+	return [...removed, ...overridden];
 }
 
 /** What the diffs do not show. Values are left out, because they can be secrets. */
@@ -75,9 +79,6 @@ export function listNotes(files: readonly MergedFile[]): string[] {
 					component,
 					hosts,
 				),
-		),
-		...describeEach(files, listOverridden, (_component, hosts, keys) =>
-			t('Warning: {0}', t('A flag or a drop-in of the kubelet on {0} overrides {1}. Remove it there.', hosts, keys)),
 		),
 	];
 }

@@ -9,7 +9,7 @@ import { Machines } from '../machines.ts';
 import { findQuorum } from '../quorum.ts';
 import { bootNodes, installCluster } from './cluster.ts';
 import { manifestOf, paths } from './node-files.ts';
-import { openShop } from './shop.ts';
+import { deployments, describeDeployment, openShop } from './shop.ts';
 import { watchCluster } from './watch-cluster.ts';
 
 const programs = ['etcd', 'kube-apiserver', 'kube-controller', 'kube-scheduler', 'kubelet'];
@@ -44,6 +44,12 @@ describe('A rollout to three control planes and a worker', function () {
 		];
 	};
 
+	const createToken = async () => (await cluster.kubectl('-n shop create token backup --duration=1h')).trim();
+	const readStatuses = (token: string) =>
+		onAll(
+			`curl -s -o /dev/null -w '%{http_code}' --cacert /etc/kubernetes/pki/ca.crt -H 'Authorization: Bearer ${token}' --connect-to ::127.0.0.1:6443 https://kubernetes/api`,
+		);
+
 	/** Saves the configuration of the cluster, after `edit` has changed it. */
 	async function writeFile(edit): Promise<void> {
 		const documents = (await readConfigMaps()).map(text => parse(text));
@@ -70,7 +76,7 @@ describe('A rollout to three control planes and a worker', function () {
 	}
 
 	before(async () => {
-		machines = new Machines({ deadlineSeconds: 800, usesCgroupV1: true });
+		machines = new Machines({ deadlineSeconds: 1200, usesCgroupV1: true });
 		const nodes = await bootNodes(machines, 3, { withOlder: true });
 		newest = nodes.installed.version;
 		const older = 'for each in kubeadm kubelet; do mount --bind /opt/older/$each /usr/bin/$each; done';
@@ -108,6 +114,89 @@ describe('A rollout to three control planes and a worker', function () {
 
 		await writeFile((_config, kubelet) => (kubelet.maxPods = 150));
 		assert.match(await quorum(argsOf(consent, cluster.controlPlanes)), /Add worker-1 to --ssh\.\nexit 2/);
+	});
+
+	it('shows new warnings first, which --yes does not approve', async () => {
+		await writeFile(config =>
+			addFlags(config.etcd.local, {
+				'listen-client-urls': 'https://0.0.0.0:2379,http://0.0.0.0:2378',
+				'unsafe-no-fsync': 'true',
+				'auto-compaction-retention': '1',
+			}),
+		);
+		const [first, ...sections] = (await quorum(argsOf('--dry-run'))).split(/^## /m).slice(1);
+		assert.match(first, /^Warnings/);
+		assert.deepEqual([first.match(/2378 uses plain HTTP/g)?.length, first.match(/Without fsync/g)?.length], [1, 1]);
+		assert.match(sections.find(each => each.startsWith('Possible data loss')) ?? '', /auto-compaction-retention/);
+
+		const files = await readFiles();
+		assert.match(await quorum(argsOf(consent)), /Without fsync[^]*quorum apply kubeadm\.yaml --unlock .*\nexit 2/);
+		assert.deepEqual(await readFiles(), files);
+
+		await writeFile(config => addFlags(config.apiServer, { 'authorization-mode': 'Node' }));
+		assert.match(await quorum(argsOf(consent)), /"Node,RBAC".*\nexit 2/);
+	});
+
+	it('refuses to leave running pods without room, and gives reservations that fit', async () => {
+		const cores = Number((await cluster.read('/api/v1/nodes/worker-1')).status.capacity.cpu);
+		const container = { resources: { requests: { cpu: `${cores * 200}m` } } };
+		const options = { replicas: 4, container, pod: { nodeName: 'worker-1' } };
+		await cluster.request(deployments, { body: describeDeployment('batch', 'busybox sleep 3600', options) });
+		await cluster.kubectl('-n shop rollout status --timeout=90s deployment/batch');
+		const reserved = () => ({ cpu: `${cores * 250}m` });
+		await writeFile((_config, kubelet) =>
+			Object.assign(kubelet, { kubeReserved: reserved(), systemReserved: reserved() }),
+		);
+		const output = await quorum(argsOf(consent));
+		assert.equal(output.match(/shop\/batch-/g)?.length, 2, output);
+
+		const [, fitting] = /^( *kubeReserved:[^]*)\nexit 2/m.exec(output) ?? assert.fail(output);
+		await writeFile((_config, kubelet) => Object.assign(kubelet, parse(fitting)));
+		assert.doesNotMatch(await quorum(argsOf('--dry-run')), /exit \d/);
+		await cluster.kubectl('-n shop delete deployment/batch');
+	});
+
+	it('refuses another issuer, and rolls out the text that keeps the old one', async () => {
+		const token = await createToken();
+		await writeFile(config => addFlags(config.apiServer, { 'service-account-issuer': 'https://oidc.shop.test' }));
+		const refusal = await quorum(argsOf(consent));
+		const [, items] = /^( *- name: [^]*)\nexit 2/m.exec(refusal) ?? assert.fail(refusal);
+		await writeFile(config => (config.apiServer.extraArgs = parse(items)));
+		const output = await quorum(argsOf(consent));
+		assert.doesNotMatch(output, /exit \d/);
+		const [, undo] = /To undo, run: quorum (.*) --unlock/.exec(output) ?? assert.fail(output);
+		assert.match(await quorum(`${undo} --dry-run`), /^## Warnings\n\n.*service-account-issuer/m);
+		assert.equal(output.match(/token from before the change is accepted/g)?.length, 3, output);
+		assert.deepEqual(await onAll(`grep -c service-account-issuer ${manifestOf('kube-apiserver')}`), [
+			'2\n',
+			'2\n',
+			'2\n',
+		]);
+		assert.deepEqual(await readStatuses(token), ['200', '200', '200']);
+	});
+
+	it('puts a node back whose API server rejects the old tokens after the restart', async () => {
+		const [first] = cluster.hosts;
+		const token = await createToken();
+		await writeFile(config => addFlags(config.apiServer, { 'max-requests-inflight': '500' }));
+		const files = await readFiles();
+		// Only the next process reads this key, and no plan can foresee that.
+		const pki = 'cd /etc/kubernetes/pki';
+		await first.run(
+			`${pki}; cp -p sa.pub /root; openssl genrsa | openssl rsa -pubout >sa.pub; touch -r /root/sa.pub sa.pub`,
+		);
+		const running = quorum(argsOf(consent));
+		await until(
+			first,
+			'pgrep -a ^kube-apiserver | grep -q max-requests && curl -fsk https://127.0.0.1:6443/livez',
+			200,
+		);
+		await first.run(`${pki}; cp -p /root/sa.pub .`);
+		const output = await running;
+		assert.match(output, /cp-1 rejects the service account tokens[^]*\nexit 1/);
+		assert.deepEqual([await readFiles(), await readStatuses(token)], [files, ['200', '200', '200']]);
+		const stored = globSync(join(folder, 'quorum', 'plans', '*.*')).map(path => readFileSync(path, 'utf8'));
+		assert.doesNotMatch([output, ...stored].join(), /eyJ[\w-]+\.eyJ/);
 	});
 
 	it('puts the first node back if its API server stops, and touches no other', async () => {

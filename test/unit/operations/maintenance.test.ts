@@ -331,7 +331,13 @@ describe('Maintenance plans', () => {
 		);
 		assert.match(snapshotPlan(state, { path: snapshotPath }).notes.join(), /can also be that of this member/);
 		const all = stateOf({ alarms: corrupt('0a', '1a', '2a') });
-		const { notes, steps } = snapshotPlan(all, { path: snapshotPath, retention: { folder: '/backups', keep: 1 } });
+		const { notes, steps, losses } = snapshotPlan(all, {
+			path: snapshotPath,
+			retention: { folder: '/backups', keep: 1 },
+		});
+		assert.deepEqual(losses, []);
+		const pruning = snapshotPlan(stateOf(), { path: snapshotPath, retention: { folder: '/backups', keep: 1 } });
+		assert.match(pruning.losses.join(), /\/backups/);
 		assert.match(notes.join(), /has an active CORRUPT alarm.*No older snapshot is deleted/);
 		assert.deepEqual(
 			steps.map(({ id }) => id),

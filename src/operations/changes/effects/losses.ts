@@ -1,5 +1,5 @@
 import { goDuration } from '../../../base/formats/go-duration.ts';
-import { goNumber } from '../../../base/formats/go-values.ts';
+import { goBoolean, goNumber } from '../../../base/formats/go-values.ts';
 import { parseQuantity } from '../../../base/formats/kubernetes-quantity.ts';
 import { t } from '../../../base/localize.ts';
 import type { EditedSettings, SettingValues } from './edited-settings.ts';
@@ -71,6 +71,9 @@ export function listLosses(settings: EditedSettings): string[] {
 	if (component === 'etcd' && compactsByOtherMode(settings)) {
 		losses.push(describeLoss('history', '--auto-compaction-mode', component));
 	}
+	if (component === 'etcd' && skipsFsync(settings.after) && !skipsFsync(settings.before)) {
+		losses.push(t('If a node loses power, etcd can lose writes that it has acknowledged.'));
+	}
 	if (component === 'kubelet' && evictsEarlier(settings)) {
 		losses.push(t('A higher eviction threshold can evict pods at once. Undo does not bring them back.'));
 	}
@@ -108,6 +111,10 @@ function compactsByOtherMode({ before, after }: EditedSettings): boolean {
 	const isByRevision = (values: SettingValues): boolean => values.get('--auto-compaction-mode') === 'revision';
 	const compacts = Boolean(readCompaction(after.get('--auto-compaction-retention') ?? '0'));
 	return compacts && isByRevision(before) !== isByRevision(after);
+}
+
+function skipsFsync(values: SettingValues): boolean {
+	return goBoolean(values.get('--unsafe-no-fsync')) === true;
 }
 
 function evictsEarlier({ before, after }: EditedSettings): boolean {

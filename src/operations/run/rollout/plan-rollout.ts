@@ -75,18 +75,16 @@ async function planNew(
 		...(changed.length > 0 ? [await prepareStages(changed, context).catch(inTermsOfFile)] : []),
 		...(ofConfigMaps ? [ofConfigMaps] : []),
 	];
-	const warnings = [
-		...prepared.flatMap(each => each.warnings ?? []),
-		...findings.map(describeFinding),
-		...listWarnings(files),
-	];
+	// The manifests of the nodes have most of these findings too, in words that can differ.
+	const ofNodes = prepared.flatMap(each => each.warnings ?? []);
+	const onlyOfFile = findings.filter(finding => !ofNodes.some(warning => warning.startsWith(finding.title)));
+	const warnings = [...onlyOfFile.map(describeFinding), ...listWarnings(files)];
 	const lowersSecurity = findings.some(isOfSecurity) || prepared.some(each => each.lowersSecurity);
 	const title = t('Roll out {0}', name.replace(/^.*[/\\]/, ''));
 	const plan =
 		prepared.length > 0
 			? {
-					...planOfTrials({ title, reasons: notes, prepared, createdAt }, context),
-					...(warnings.length > 0 && { warnings: [...new Set(warnings)] }),
+					...planOfTrials({ title, reasons: notes, warnings, prepared, createdAt }, context),
 					rollout: await beside.identify(context.planId),
 				}
 			: undefined;

@@ -148,6 +148,10 @@ describe('The effects of an edit', () => {
 			});
 		}
 
+		it('counts writes without fsync', () => {
+			assert.equal(edit('etcd', add('--unsafe-no-fsync=true')).losses.length, 1);
+		});
+
 		it('counts a first retention, a removed longer one, and a higher eviction threshold', () => {
 			assert.equal(edit('etcd', set('--auto-compaction-retention', '1')).losses.length, 1);
 			assert.equal(edit(api, set('--event-ttl'), { prepare: set('--event-ttl', '24h') }).losses.length, 1);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mergeSettings } from '../../../../src/operations/rollout/merge-settings.ts';
+import { listLeftOut, mergeSettings } from '../../../../src/operations/rollout/merge-settings.ts';
 import { readSettings } from '../../../../src/operations/rollout/settings.ts';
 import { writeSettings } from '../../../../src/operations/rollout/write-settings.ts';
 
@@ -62,6 +62,12 @@ describe('The settings of a node after a rollout', () => {
 			assert.deepEqual(merge(a, b, c), { text, reasons });
 		});
 	}
+
+	it('are named if they go because the file leaves them out', () => {
+		const old = read(pod('--a=1', '--b=1', '--c=1'));
+		const rendered = { old, wanted: read(pod('--a=default', '--c=2')), plain: read(pod('--a=default')) };
+		assert.deepEqual(listLeftOut(mergeSettings(old, rendered), rendered, 'etcd'), ['--a', '--b']);
+	});
 
 	it('have a flag once, however it is spelled', () => {
 		assert.equal(merge(pod('--log_path=/a'), pod('--log-path=/a'), pod('--log-path=/b')).text, pod('--log-path=/b'));

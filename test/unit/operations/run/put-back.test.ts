@@ -125,6 +125,9 @@ describe('A plan of changes', () => {
 		assert.equal(did.at(-1), 'undo b');
 		assert.match(describeTrialStop(end).join(' '), /"Put back c" failed: No route\./);
 		assert.equal(planUndo(journal, 0).steps.length, 2);
+		const ofUndo = { warnings: ['Less safe.'], losses: ['History.'] };
+		const { warnings, losses } = planUndo({ ...journal, plan: { ...journal.plan, ofUndo } }, 0);
+		assert.deepEqual({ warnings, losses }, ofUndo);
 	});
 
 	it('confirms a trial that has passed on all its hosts, despite a cancellation or a failure', async () => {
