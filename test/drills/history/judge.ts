@@ -24,9 +24,8 @@ export async function judge<T>(
 	administrator: Administrator,
 	useQuorum: () => Promise<T>,
 ): Promise<Judged<T>> {
-	const readSettings = async () => (await onEach(lab.hosts, host => lab.readSettings(host))).join();
 	const before = await observe(lab);
-	const oldSettings = await readSettings();
+	const oldSetup = await readSetup(lab);
 	const plans = administrator.listJournals().length;
 	const result = await useQuorum();
 	await setTimeout(startMs);
@@ -37,7 +36,16 @@ export async function judge<T>(
 		if (violations.length > 0) return 'harmed';
 		if (administrator.listJournals().length === plans) return 'refused';
 		if (listServing(after).length > listServing(before).length) return 'cured';
-		return (await readSettings()) === oldSettings ? 'put back' : 'changed';
+		return (await readSetup(lab)) === oldSetup ? 'put back' : 'changed';
 	};
 	return { result, before, after, violations, outcome: await findOutcome() };
+}
+
+/** What the plans of these drills change: the settings, the owner of the data, and whether the unit is stopped. */
+async function readSetup(lab: HistoryLab): Promise<string> {
+	const texts = await onEach(lab.hosts, host =>
+		host.run(`cat ${lab.settingsPath}; stat -c %U ${lab.dataDirOf(host)}
+			systemctl is-active etcd | grep -cxE 'inactive|failed' || true`),
+	);
+	return texts.join();
 }
