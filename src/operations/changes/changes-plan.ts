@@ -16,7 +16,7 @@ import { joinRisks } from './effects/edit-effects.ts';
 import { nameCause } from './judge-trial.ts';
 import type { ChangeContext, ChangeRequest, PreparedChanges } from './request.ts';
 import { routeOf } from './route.ts';
-import { stepsOfTrials } from './trial-steps.ts';
+import { isOneWay, stepsOfTrials } from './trial-steps.ts';
 
 type Requested = ChangeRequest['changes'];
 
@@ -52,11 +52,11 @@ function findGuessedFault({ signs, putBack }: Guess, run: Pick<Run, 'report'>): 
 	return { cause: '', because: because.replace(/[.。]$/, ''), changes, signs: own };
 }
 
-function describeGuess({ entry }: Guess): string[] {
+function describeGuess({ entry }: Guess, hasWayBack: boolean): string[] {
 	return [
 		t('{0}.', entry.text),
 		t('This is a guess. That change is not proven to be the cause.'),
-		t('If putting it back does not cure the fault, the plan restores the present state.'),
+		...(hasWayBack ? [t('If putting it back does not cure the fault, the plan restores the present state.')] : []),
 	];
 }
 
@@ -76,7 +76,8 @@ export function planOfChanges(
 	const fault = cause
 		? { ...faultOf(cause, known), errors: listErrors(context.run, known) }
 		: guess && findGuessedFault(guess, context.run);
-	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess) : [];
+	const hasWayBack = !prepared.some(({ trials }) => trials.some(({ steps }) => steps.some(isOneWay)));
+	const reasons = cause ? describeFix(cause, known) : guess ? describeGuess(guess, hasWayBack) : [];
 	const title = guess ? t('Put back {0}', nameSubjects(known)) : titleOf(changes);
 	const warnings = guess?.putBack.warning === undefined ? [] : [guess.putBack.warning];
 	return planOfTrials({ title, reasons, warnings, fault, prepared, createdAt }, context);

@@ -19,10 +19,7 @@ export function stepsOfTrials(trials: readonly Trial[], hasFault: boolean): Step
 		const after: Step = {
 			...diagnose,
 			id: 'diagnose-after',
-			title:
-				mustCure && hasFault
-					? t('Diagnose again, and undo the change if it did not help or anything got worse')
-					: t('Diagnose again, and put the old state back if anything got worse'),
+			title: nameDiagnosis(changing, mustCure && hasFault),
 			action: { kind: 'diagnose', when: 'after', mustCure },
 		};
 		return [
@@ -31,6 +28,20 @@ export function stepsOfTrials(trials: readonly Trial[], hasFault: boolean): Step
 		];
 	});
 	return numbered([before, ...steps]);
+}
+
+function nameDiagnosis(changing: readonly Step[], mustCure: boolean): string {
+	if (changing.some(isOneWay) && changing.every(({ putBack }) => !putBack)) {
+		return t('Diagnose again');
+	}
+	return mustCure
+		? t('Diagnose again, and undo the change if it did not help or anything got worse')
+		: t('Diagnose again, and put the old state back if anything got worse');
+}
+
+/** Whether a step changes a host, and has no way back. */
+export function isOneWay({ action }: Step): boolean {
+	return action.kind === 'node' && action.operation === 'change' && action.work.isOneWay === true;
 }
 
 export type StepWithPutBack = Step & { readonly putBack: PutBack };
@@ -52,10 +63,6 @@ export function stepOfPutBack(step: StepWithPutBack, journal: Journal): Step {
 	return { id: `put-back-${step.id}`, ...putBack, action: own, canRepeat: true };
 }
 
-/** The steps that have changed a host, and have no way back. */
 export function findOneWayChanges(journal: Journal): Step[] {
-	return journal.plan.steps.filter(step => {
-		const { action, putBack } = step;
-		return action.kind === 'node' && action.operation === 'change' && !putBack && hasActed(journal, step);
-	});
+	return journal.plan.steps.filter(step => isOneWay(step) && hasActed(journal, step));
 }

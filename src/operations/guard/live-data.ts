@@ -4,7 +4,7 @@ import { describeDifferences } from '../gate/gate-words.ts';
 import { GateRefusal, onlyReports, passGate } from '../gate/gate.ts';
 import { differencesIn, findListed, findOutvoted, isUndecided } from '../gate/source.ts';
 import { StartRefused, type Risk } from './member-start.ts';
-import { describeWayForward } from './next-commands.ts';
+import { adviseAssessment, describeWayForward } from './next-commands.ts';
 
 export const othersDifferId = 'others-differ';
 
@@ -38,8 +38,12 @@ export function findOwnDifference(own: MemberState, state: ClusterState, wereEqu
 	return differs ? describeDifferences(state) : [];
 }
 
+/** The member can also be the only one with the latest writes, if the others were set back. */
 export function adviseReplacing(own: MemberState, state: ClusterState): string[] {
 	const name = nameOrId(own);
-	const way = { text: t('Keep {0} stopped, and replace it:', name), commands: [['member', 'replace', name]] };
-	return describeWayForward(way, state);
+	const way = {
+		text: t('Only if the other members have the right data, replace {0}:', name),
+		commands: [['member', 'replace', name]],
+	};
+	return [t('Keep {0} stopped.', name), adviseAssessment(), ...describeWayForward(way, state)];
 }

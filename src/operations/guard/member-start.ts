@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import type { GuardCondition } from '../changes/hosts/node-action.ts';
+import type { GuardCondition, NodeWork } from '../changes/hosts/node-action.ts';
 
 /** A start or restart of the member of one host, forward or on the way back. */
 export interface MemberStart {
@@ -11,8 +11,8 @@ export interface MemberStart {
 	readonly texts: ReadonlyMap<string, string>;
 	/** The kind of plan for the gate. */
 	readonly gate: string;
-	/** `back`: the old files, with which there may be no etcd to start. `stop`: the member is only interrupted. */
-	readonly way: 'forward' | 'back' | 'stop';
+	/** `back`: with the old files. `back-to-fault`: etcd did not work with them. `stop`: the member is only interrupted. */
+	readonly way: 'forward' | 'back' | 'back-to-fault' | 'stop';
 }
 
 export function startOf(
@@ -45,4 +45,13 @@ export class VotesMissing extends StartRefused {}
 /** As a plan shows them. */
 export function describeRisks(risks: readonly Risk[]): { warnings: string[]; losses: string[] } {
 	return { warnings: risks.map(({ warning }) => warning), losses: risks.flatMap(({ loss }) => loss ?? []) };
+}
+
+/** `stopped` are the units that someone has stopped, which the way back leaves so. */
+export function findWayBack({ member, services }: NodeWork, stopped: readonly string[] = []): MemberStart['way'] {
+	const own = services.find(({ component }) => component === member?.component);
+	if (own?.back === 'stop' || stopped.includes(own?.unit ?? '')) {
+		return 'stop';
+	}
+	return own?.worked === false ? 'back-to-fault' : 'back';
 }

@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { allNamesOf } from '../../base/name-list.ts';
 import { formatRoughly } from '../../base/rough-duration.ts';
 import { componentIn, isEmptyServer } from '../../host/analysis/machine.ts';
 import type { HostData } from '../../host/data-directory.ts';
@@ -33,7 +34,7 @@ export function findFileObstacle({ name, look, data }: MemberFiles): FileObstacl
 		const setting = server ? 'cluster-reset' : 'force-new-cluster';
 		return {
 			fact: t('{0} is set on {1}, so a start would remove all other members.', setting, name),
-			advice: t('Remove that setting first.'),
+			advice: t('Remove that setting from {0} first.', allNamesOf(forcedBy ?? [name])),
 		};
 	}
 	if (server) {

@@ -26,10 +26,11 @@ export function findVoteObstacle(name: string, votes: OwnVotes): string | undefi
 		return undefined;
 	}
 	if (tally.voting.length === 0) {
-		return t(
+		const unproved = t(
 			'No read proves the vote of any member, so Quorum does not interrupt the member on {0}. Check that the hosts have curl and a valid client certificate for etcd, or make the change yourself.',
 			name,
 		);
+		return [unproved, adviseDiagnosis()].join(' ');
 	}
 	const missing = tally.voters.filter(({ id }) => id !== ownId && !tally.voting.some(voter => voter.id === id));
 	if (missing.length === 0) {

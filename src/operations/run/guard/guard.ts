@@ -10,7 +10,7 @@ import { findVoteObstacle, haveOthersQuorum, type OwnVotes } from '../../guard/v
 import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import type { GuardRun } from './assess-start.ts';
 import { findStoredDifference } from './compare-stopped.ts';
-import { isRunning, type Votes } from './count-votes.ts';
+import type { Votes } from './count-votes.ts';
 import { findMemberHost, type MemberHost, type SeenCluster } from './read-cluster.ts';
 import { readMemberFiles } from './read-member.ts';
 
@@ -28,7 +28,7 @@ export interface Guarding extends GuardRun {
 export async function guardStart(start: MemberStart, guarding: Guarding): Promise<Risk[]> {
 	const host = findMemberHost(guarding.cluster, start.host);
 	const files = start.way === 'stop' ? undefined : await readMemberFiles(host, start);
-	const starts = files !== undefined && (start.way === 'forward' || hasEtcdToStart(files));
+	const starts = files !== undefined && hasEtcdToStart(files, start.way);
 	const fileObstacle = starts ? findFileObstacle(files) : undefined;
 	if (fileObstacle) {
 		throw new StartRefused([fileObstacle.fact, fileObstacle.advice]);
@@ -50,12 +50,15 @@ export async function guardStart(start: MemberStart, guarding: Guarding): Promis
 	];
 }
 
-/** Old files can lack a valid manifest, or have a unit that etcd has never got past. */
-export function hasEtcdToStart({ look, present }: MemberFiles): boolean {
-	if (memberComponents(present).some(({ supervisor }) => supervisor === 'service')) {
-		return look.dataDir !== undefined || look.state !== undefined || look.forcedBy !== undefined || isRunning(present);
+/** Old files can lack a valid manifest, or have settings that neither Quorum nor etcd can read. */
+export function hasEtcdToStart({ look, present }: MemberFiles, way: MemberStart['way']): boolean {
+	if (way === 'forward') {
+		return true;
 	}
-	return look.manifest?.isLive === true;
+	if (memberComponents(present).every(({ supervisor }) => supervisor === 'static-pod')) {
+		return look.manifest?.isLive === true;
+	}
+	return way === 'back' || look.dataDir !== undefined || look.state !== undefined || look.forcedBy !== undefined;
 }
 
 /** A forced cluster also lists only its own member, so no other host may have data. */

@@ -29,7 +29,7 @@ import { minutesOf } from '../../changes/hosts/node-notes.ts';
 import { interruptsOnWayBack, listChangedAfter } from '../../changes/hosts/node-steps.ts';
 import { errorOf } from '../../changes/hosts/script-error.ts';
 import { NothingChanged, PlanOutdated, type Executor, type StepRun } from '../../executor.ts';
-import { startOf, StartRefused, type MemberStart } from '../../guard/member-start.ts';
+import { findWayBack, startOf, StartRefused, type MemberStart } from '../../guard/member-start.ts';
 import type { Plan } from '../../plan.ts';
 import type { HostScript } from '../../recovery/host-script.ts';
 import { awaitStart } from '../changes/hosts/await-start.ts';
@@ -241,14 +241,13 @@ async function putBack(job: Job, wasMade: boolean): Promise<string | undefined> 
 /** The way back is judged like the way there. After a refusal, the timer must not take it either. */
 async function guardWayBack(job: Job, { stopped }: FoundState): Promise<void> {
 	const { work, run, guard } = job;
-	const { votes, member, services } = work;
+	const { votes } = work;
 	if (!votes || votes.isIndirect || !interruptsOnWayBack(work)) {
 		return;
 	}
-	const own = services.find(({ component }) => component === member?.component);
-	const staysStopped = own?.back === 'stop' || stopped.includes(own?.unit ?? '');
+	const way = findWayBack(work, stopped);
 	const listStarts = async (host: MemberHost): Promise<[MemberStart]> => [
-		staysStopped ? startOf(votes, new Map(), 'stop') : startOf(votes, await readOldTexts(host, work), 'back'),
+		startOf(votes, way === 'stop' ? new Map() : await readOldTexts(host, work), way),
 	];
 	try {
 		await guard.demand(votes, listStarts, { signal: run.deadline, tell: message => run.tell(message) });

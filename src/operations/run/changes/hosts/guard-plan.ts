@@ -1,5 +1,6 @@
 import { t } from '../../../../base/localize.ts';
-import { VotesMissing, type MemberStart, type Risk } from '../../../guard/member-start.ts';
+import type { NodeWork } from '../../../changes/hosts/node-action.ts';
+import { findWayBack, VotesMissing, type MemberStart, type Risk } from '../../../guard/member-start.ts';
 import { changesDataDir, findFileObstacle } from '../../../guard/own-files.ts';
 import { assessStarts } from '../../guard/assess-start.ts';
 import { guardStart, hasEtcdToStart } from '../../guard/guard.ts';
@@ -34,7 +35,7 @@ export async function guardTrials(
 			const risks = await guardStart(start, { ...seen, ...run, assess }).catch((error: unknown) =>
 				repairsFirst && error instanceof VotesMissing ? [] : Promise.reject(error),
 			);
-			return withRisks(planned, risks, await whyWithoutWayBack(start, seen.cluster));
+			return withRisks(planned, risks, await whyWithoutWayBack(start, planned.work, seen.cluster));
 		};
 		return Promise.all(group.map(guardHost));
 	};
@@ -42,7 +43,11 @@ export async function guardTrials(
 }
 
 /** The present files are the ones that the way back would start the member with. */
-async function whyWithoutWayBack(start: MemberStart, cluster: SeenCluster): Promise<string | undefined> {
+async function whyWithoutWayBack(
+	start: MemberStart,
+	work: NodeWork,
+	cluster: SeenCluster,
+): Promise<string | undefined> {
 	if (start.texts.size === 0) {
 		return undefined;
 	}
@@ -54,7 +59,7 @@ async function whyWithoutWayBack(start: MemberStart, cluster: SeenCluster): Prom
 	if (changesDataDir(edited)) {
 		return t('The old files lead to another data directory, which lacks all later writes.');
 	}
-	return hasEtcdToStart(old) ? findFileObstacle(old)?.fact : undefined;
+	return hasEtcdToStart(old, findWayBack(work)) ? findFileObstacle(old)?.fact : undefined;
 }
 
 function withRisks(planned: PlannedHost, risks: readonly Risk[], oneWay: string | undefined): PlannedHost {
