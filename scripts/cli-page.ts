@@ -15,6 +15,7 @@ In general, 0 means success, 1 means that Quorum found a problem, and 2 means th
 | \`events\`, \`capi describe\` | An event or an object at or above \`--fail-on\` | |
 | \`collect\` | | Nothing responded. The file is still saved |
 | any plan, also \`undelete --apply\` | The plan stopped at a step. You can resume it | The plan was refused or did not start |
+| \`fix\` | A cause is left, or the timer of an unconfirmed change is running | Without a cause: a host or a part of the cluster could not be read |
 | \`apply\` | Also: there is no plan, but a setting in the file is not running | |
 | \`recover assess\` | The data of a host is unknown, or the copies differ | |
 | \`snapshot save\` | Also: the file was saved, but the members differ, or \`--keep\` could delete nothing safely | |
