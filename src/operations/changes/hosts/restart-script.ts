@@ -18,6 +18,8 @@ const liveMembers = `live_members() { for p in $(pids etcd k3s k3s-server); do g
  * `restart_pod POD WAIT GRACE PIDS LOGS` leaves the old processes to the kubelet for WAIT seconds, because a signal of ours would
  * be their second one. WAIT is `failing` for a pod that did not work.
  *
+ * The sandbox of a pod is left alone, because the kubelet answers its end with a second signal. Unlike a container, it has no output.
+ *
  * An API server without its etcd lets requests hang, and the kubelet waits for some before it starts a pod: for over a minute,
  * and for two after its own restart. So `end_api_server` ends one that waits for this etcd, and the requests are refused at once.
  */
@@ -39,10 +41,11 @@ restart_unless_stopped() { if is_stopped "$1"; then systemctl daemon-reload; els
 restart_if_down() { systemctl is-active "$1" >/dev/null 2>&1 || restart_unless_stopped "$1"; }
 pod_logs() { ls -d /var/log/pods/*_"$1"_*/*/*.log 2>/dev/null; }
 has_new_log() { pod_logs "$1" | grep -qvxF "$logs"; }
+is_sandbox() { grep -qsxE 'pause|conmon' /proc/$1/comm || [ "$(readlink /proc/$1/fd/1)" = /dev/null ]; }
 pod_pids() {
 	for d in /var/log/pods/*_"$1"_*; do
 		[ ! -d "$d" ] || grep -lsF "pod\${d##*_}" /proc/[0-9]*/cgroup | cut -d / -f 3
-	done | while read -r p; do grep -qsxE 'pause|conmon' /proc/$p/comm || echo $p; done
+	done | while read -r p; do is_sandbox $p || echo $p; done
 }
 has_kubelet() { [ -n "$(pids kubelet k3s k3s-server k3s-agent)" ]; }
 refresh() {
