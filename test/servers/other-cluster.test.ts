@@ -39,7 +39,8 @@ describe('Hosts on which etcd was created again, with the same names and address
 	});
 	after(() => machines?.close());
 
-	for (const [name, count] of Object.entries({ 'one member is': 1, 'all members are': 3 })) {
+	// Each diagnosis keeps a state. The first has the wrong line on all hosts, so it gives no guess either.
+	for (const [name, count] of Object.entries({ 'all members are': 3, 'one member is': 1 })) {
 		it(`get no setting of the former cluster while ${name} down`, async () => {
 			await breakMembers(cluster.hosts.slice(0, count));
 			const { output, hasChanged } = await machines.fixOverSsh('--window=1s');
