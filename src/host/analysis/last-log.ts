@@ -42,6 +42,12 @@ function findErrorBeforeRelease(lines: readonly string[], component: string): st
 	return lastError === undefined || isNoise(lastError) ? undefined : lastError;
 }
 
+/** Someone has stopped the unit, and systemd has killed a process that took too long. It calls such a unit failed. */
+export function hasStopTimedOut({ unit, process, log }: HostComponent): boolean {
+	const last = log?.lines.findLast(line => !line.includes(': Consumed ')) ?? '';
+	return !process && unit?.active === 'failed' && unit.result === 'timeout' && last.includes(' systemd[1]: Stopped ');
+}
+
 /** What the log of a component says about its present state. A run from before the last change or start does not count. */
 export function explainLastRun(component: HostComponent, state: HostState): LogExplanation {
 	const { process, supervisor } = component;
@@ -49,6 +55,9 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 	const explain = (lines: readonly string[]): LogExplanation => explainRun(lines, component.component);
 	if (!log) {
 		return nothing;
+	}
+	if (hasStopTimedOut(component)) {
+		return { reasons: [], ending: 'signal' };
 	}
 	if (supervisor === 'service') {
 		const whole = explain(findFailedLaunch(component, state)?.lines ?? log.lines);

@@ -8,7 +8,14 @@ import { explainUnreachablePeers } from '../../logs/peers/unreachable-peers.ts';
 import type { FileError, FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { conditionOf, findHistory, needsOf, catchUpMs, withDependents } from '../analysis/condition.ts';
-import { explainLastRun, explainRun, finalError, presentLines, waitsOnlyForEtcd } from '../analysis/last-log.ts';
+import {
+	explainLastRun,
+	explainRun,
+	finalError,
+	hasStopTimedOut,
+	presentLines,
+	waitsOnlyForEtcd,
+} from '../analysis/last-log.ts';
 import { locateOn } from '../analysis/locate.ts';
 import { agentOf, isRead, layerOf, placeIn, placeOfData, type Machine } from '../analysis/machine.ts';
 import { findEndedRun } from '../analysis/runs.ts';
@@ -142,7 +149,7 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	const isRestarted = ['k3s', 'rke2'].includes(component) && unit?.result !== 'start-limit-hit';
 	const isOff = unit?.active === 'inactive' || (unit?.active === 'failed' && isRestarted);
 	const isStopped = unit !== undefined && isOff && (unit.result === 'success' || !hasError);
-	if (!process && isStopped) {
+	if (unit && !process && (isStopped || hasStopTimedOut(one))) {
 		return {
 			...serviceStopped(),
 			key: component,

@@ -895,6 +895,25 @@ describe('What the cluster and a log say about a host', () => {
 		);
 	});
 
+	it('calls a unit stopped if systemd had to kill it at its stop, but not if its start timed out', async () => {
+		const causesAfter = async (last: string) => {
+			const { causes } = await replay(state => {
+				stop(state, 'kubelet');
+				const kubelet = part(state, 'kubelet');
+				const prefix = `${new Date(state.now).toISOString()} cp1`;
+				Object.assign(found(kubelet.unit), { active: 'failed', result: 'timeout' });
+				found(kubelet.log).lines = [
+					`${prefix} kubelet[7]: E1226 15:25:01.000000       7 run.go:72] "command failed" err="no more work"`,
+					`${prefix} systemd[1]: kubelet.service: Failed with result 'timeout'.`,
+					`${prefix} systemd[1]: ${last} kubelet.service - kubelet.`,
+				];
+			});
+			return causes.map(({ cause }) => cause);
+		};
+		assert.deepEqual(await causesAfter('Stopped'), ['host/service-stopped']);
+		assert.deepEqual(await causesAfter('Failed to start'), ['host/component-fails']);
+	});
+
 	it('blames no other node whose API server is unready for a moment', async () => {
 		const { causes } = await replay((state, facts) => {
 			const other = structuredClone(state);
