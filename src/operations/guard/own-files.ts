@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
 import { formatRoughly } from '../../base/rough-duration.ts';
+import { hasStopTimedOut } from '../../host/analysis/last-log.ts';
 import { componentIn, isEmptyServer } from '../../host/analysis/machine.ts';
 import type { HostData } from '../../host/data-directory.ts';
 import type { HostLook } from '../../host/look.ts';
@@ -76,7 +77,8 @@ export function changesDataDir({ present, look }: MemberFiles): boolean {
 export function isStoppedOnPurpose(state: HostState): boolean {
 	const member = componentIn(state, 'k3s', 'rke2') ?? componentIn(state, 'etcd');
 	const service = member?.supervisor === 'static-pod' ? componentIn(state, 'kubelet') : member;
-	return member?.process === undefined && service?.unit?.active === 'inactive';
+	const isStopped = service !== undefined && (service.unit?.active === 'inactive' || hasStopTimedOut(service));
+	return member?.process === undefined && isStopped;
 }
 
 /** What the user must decide about the host itself. */
