@@ -9,7 +9,7 @@ const liveMembers = `live_members() { for p in $(pids etcd k3s k3s-server); do g
 
 /**
  * Each restart returns once the old process has ended. `--no-block`, because etcd is not ready before there is a quorum. The way
- * back leaves a unit alone that someone has stopped.
+ * back leaves a unit alone that someone has stopped, also if the stop has timed out, after which it counts as failed.
  *
  * The processes of a pod are found by its UID, which is in the name of its log folder and in their cgroup. A kubelet that has
  * never reached an API server neither stops a changed pod nor starts the new one, and a failed pod waits up to 5 minutes. A
@@ -36,7 +36,13 @@ run_unit() {
 	[ "\${2%.service}" != kubelet ] || refreshed=yes
 	await 120 have_ended || :
 }
-is_stopped() { [ "$(systemctl is-active "$1" 2>/dev/null)" = inactive ]; }
+is_stopped() {
+	case $(systemctl is-active "$1" 2>/dev/null) in
+		inactive) ;;
+		failed) journalctl -q -u "$1" -n 50 -o cat | grep -E '^(Stopped|Starting|Started|Failed to start) ' | tail -n 1 | grep -q ^Stopped ;;
+		*) return 1 ;;
+	esac
+}
 restart_unless_stopped() { if is_stopped "$1"; then systemctl daemon-reload; else run_unit restart "$1"; fi; }
 restart_if_down() { systemctl is-active "$1" >/dev/null 2>&1 || restart_unless_stopped "$1"; }
 pod_logs() { ls -d /var/log/pods/*_"$1"_*/*/*.log 2>/dev/null; }
