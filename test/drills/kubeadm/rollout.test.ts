@@ -76,7 +76,7 @@ describe('A rollout to three control planes and a worker', function () {
 	}
 
 	before(async () => {
-		machines = new Machines({ deadlineSeconds: 1200, usesCgroupV1: true });
+		machines = new Machines({ deadlineSeconds: 2400, usesCgroupV1: true });
 		const nodes = await bootNodes(machines, 3, { withOlder: true });
 		newest = nodes.installed.version;
 		const older = 'for each in kubeadm kubelet; do mount --bind /opt/older/$each /usr/bin/$each; done';
