@@ -7,7 +7,7 @@ import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startVsCodeServer, type VsCodeServer } from '../support/vscode-server.ts';
 
 const broken = `# The control plane.
-apiVersion: kubeadm.k8s.io/v1beta3
+apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v1.36.1
 networking:

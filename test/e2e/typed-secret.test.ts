@@ -22,8 +22,8 @@ describe('A secret that is typed into the value of a key, without Auto Save', fu
 		dir = makeTempDir('e2e');
 		['workspace', 'config/quorum'].forEach(folder => mkdirSync(join(dir, folder), { recursive: true }));
 		cluster = await startCluster({ size: 1 });
-		await cluster.etcdctl(['put', 'config', 'host: db']);
-		const connections = [{ name: 'prod', endpoints: [cluster.member(1).clientUrl] }];
+		await cluster.etcdctl(['put', 'config', 'host: db\nport: 5432']);
+		const connections = [{ name: 'prod', endpoints: [cluster.member(0).clientUrl] }];
 		writeFileSync(join(dir, 'config', 'quorum', 'connections.json'), JSON.stringify(connections));
 		window = await startWindow({
 			workspace: join(dir, 'workspace'),
