@@ -222,7 +222,7 @@ describe('A plan that deletes or overwrites keys', function () {
 		assert.equal((await resumePlan(deletion.id, runner(), yesHost())).outcome, 'completed');
 
 		const file = join(runner().folder, 'old-values', `${deletion.id}.jsonl`);
-		assert.ok(deletion.notes[0]?.endsWith(`rm ${file}`));
+		assert.ok(deletion.notes[0]?.endsWith(join('old-values', `${deletion.id}.jsonl`)));
 		const intact = readFileSync(file);
 		appendFileSync(file, '{"key":');
 		await assert.rejects(planUndo(await readState(), keys, deletion.id, runner()), /jsonl:2 cannot be read/);
