@@ -1,6 +1,7 @@
 import type { Run } from '../../../../app/diagnosis.ts';
 import { ExpectedError } from '../../../../base/errors.ts';
 import { t } from '../../../../base/localize.ts';
+import { shellCommand } from '../../../../base/shell/shell-command.ts';
 import { runScript } from '../../../../host/node/ask-host.ts';
 import {
 	grantsKubelets,
@@ -10,7 +11,10 @@ import {
 import type { MachineChange } from '../../../../model/changes/machine-change.ts';
 import type { NodeLogin } from '../node-login.ts';
 
-const createBinding = `kubectl create clusterrolebinding ${kubeletBinding} --clusterrole=system:kubelet-api-admin --user=kube-apiserver-kubelet-client`;
+const createBinding = shellCommand([
+	...['kubectl', 'create', 'clusterrolebinding', kubeletBinding],
+	...['--clusterrole=system:kubelet-api-admin', '--user=kube-apiserver-kubelet-client'],
+]);
 
 /** Throws `ExpectedError` if the kubeadm of the node would issue a certificate with which the kubelets deny the API server. */
 export async function demandKubeletAccess(
