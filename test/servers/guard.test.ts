@@ -56,7 +56,8 @@ describe('The guard of a start of etcd', function () {
 			original = await lab.readSettings(first);
 		});
 		afterEach(async () => {
-			await first.run(`systemctl stop 'quorum-put-back-*'; cat >${path}`, original);
+			const disarm = `systemctl stop 'quorum-put-back-*'; rm -f /var/lib/quorum/*/timer.*`;
+			await first.run(`${disarm}; cat >${path}`, original);
 			await lab.start(lab.hosts);
 			await lab.awaitReady();
 		});
@@ -147,12 +148,13 @@ describe('The guard of a start of etcd', function () {
 
 		it('does not call a cluster well while a host is unread, and names that host as a loss without quorum', async () => {
 			const administrator = new Administrator(lab);
+			const read = [first.name, second.name];
 			await third.run('systemctl stop ssh');
-			assert.equal((await administrator.fix()).code, 2, administrator.transcript);
+			assert.equal((await administrator.fix({ read })).code, 2, administrator.transcript);
 			await lab.stop([third]);
 			await misspellPeerUrl(lab, [first, second]);
 			const broken = await lab.readSettings(first);
-			assert.equal((await administrator.fix()).code, 1, administrator.transcript);
+			assert.equal((await administrator.fix({ read })).code, 1, administrator.transcript);
 			assert.equal(await lab.readSettings(first), broken);
 			const run = await changes.diagnose();
 			const edits = await Promise.all(

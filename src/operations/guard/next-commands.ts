@@ -25,8 +25,8 @@ export function adviseDiagnosis(): string {
 export function adviseReplacement(name: string): string {
 	return forFrontEnd({
 		commandLine: t(
-			'If the other members have quorum, run `quorum member replace {0}`. Otherwise, run `quorum recover assess --hosts FILE`.',
-			name,
+			'If the other members have quorum, run `{0}`. Otherwise, run `quorum recover assess --hosts FILE`.',
+			localCommand(['quorum', 'member', 'replace', name]),
 		),
 		editor: t('If the other members have quorum, replace {0}. Otherwise, use "Recover from Quorum Loss…".', name),
 	});

@@ -20,6 +20,8 @@ export interface Ended {
 /** `kill` ends the process after its change, while it diagnoses. `cancel` acts at the same step. */
 export type AfterEdit = 'keep' | 'undo' | 'cancel' | 'kill';
 
+const consentFor = (names: readonly string[]) => ['--unlock', '--yes', `--cluster=${names.join('+')}`];
+
 /** Uses Quorum on the workstation of a lab. */
 export class Administrator {
 	/** All commands and their output. */
@@ -40,12 +42,13 @@ export class Administrator {
 		return this.#quorum(['diagnose', ...this.#access]);
 	}
 
-	fix({ isKilled = false } = {}): Promise<Ended> {
-		return this.#quorum(['fix', ...this.#consent, ...this.#access], isKilled);
+	/** `read`: the hosts that answer, which give the cluster its name. */
+	fix({ isKilled = false, read = this.#names } = {}): Promise<Ended> {
+		return this.#quorum(['fix', ...consentFor(read), ...this.#access], isKilled);
 	}
 
 	undo(planId: string): Promise<Ended> {
-		return this.#quorum(['plan', 'undo', planId, ...this.#consent]);
+		return this.#quorum(['plan', 'undo', planId, ...consentFor(this.#names)]);
 	}
 
 	async edit(host: Host, settings: Settings, then: AfterEdit): Promise<Ended> {
@@ -93,10 +96,6 @@ export class Administrator {
 
 	get #access(): string[] {
 		return ['--window=1s', `--ssh-config=${this.#lab.cluster.machines.sshConfig}`, '--ssh', ...this.#names];
-	}
-
-	get #consent(): string[] {
-		return ['--unlock', '--yes', `--cluster=${this.#names.join('+')}`];
 	}
 
 	#quorum(args: readonly string[], isKilled = false): Promise<Ended> {

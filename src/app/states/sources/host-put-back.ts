@@ -3,7 +3,7 @@ import { t } from '../../../base/localize.ts';
 import { machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { omitLostToken } from '../../../host/changes/cluster-token.ts';
 import { proposeOldLines } from '../../../host/changes/old-lines.ts';
-import { losesProtection } from '../../../host/changes/propose/protections.ts';
+import { losesProtection } from '../../../host/changes/propose/loses-protection.ts';
 import type { Change } from '../../../model/changes/change.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { fieldOf, textOf } from '../../../model/kubernetes.ts';

@@ -1,8 +1,5 @@
 import { goBoolean } from '../../../base/formats/go-values.ts';
-import type { HostComponent, HostState } from '../../../model/host.ts';
-import { filesOf } from '../../analysis/machine.ts';
-import { readFileSettings } from '../settings/read-settings.ts';
-import { scanSettings, toPlainName } from '../settings/scan-settings.ts';
+import { toPlainName } from '../settings/scan-settings.ts';
 import { meansTls, readWrittenUrls, type WrittenUrl } from './written-urls.ts';
 
 // The patterns are for plain names.
@@ -52,31 +49,4 @@ function turnsPlain(before: string, after: string): boolean {
 	const newPlain = readWrittenUrls(after).filter(isPlain);
 	const wasSecure = ({ host, port }: WrittenUrl): boolean => secure.some(old => old.host === host && old.port === port);
 	return secure.length > 0 && (newPlain.length > oldPlain.length || newPlain.some(wasSecure));
-}
-
-/** `turnsProtectionOff` for all settings of a component, if one of its files gets another text. */
-export function losesProtection(one: HostComponent, state: HostState, path: string, text: string): boolean {
-	const present = filesOf(one, state);
-	const edited = present.map(file => (file.path === path ? { ...file, text } : file));
-	const isInvalid = (file: (typeof present)[number]): boolean =>
-		file.path === path && file.text.trim() !== '' && readFileSettings(path, file.text, one.component).length === 0;
-	// Both sides are read in the same way, so that their names agree.
-	const mustScan = present.some(isInvalid);
-	const read = (files: typeof present): Map<string, string> => {
-		if (mustScan) {
-			return scanSettings(files.map(file => file.text).join('\n'));
-		}
-		const settings = files.flatMap(file => readFileSettings(file.path, file.text, one.component));
-		return new Map(settings.map(({ key, value }) => [toPlainName(key), value]));
-	};
-	const before = read(present);
-	const after = read(edited);
-	const authorizers = after.get('authorizationmode') ?? after.get('authorizationconfig');
-	return [...new Set([...before.keys(), ...after.keys()])].some(name =>
-		turnsProtectionOff(
-			name,
-			before.get(name),
-			/^authorization(?:mode|config)$/.test(name) ? authorizers : after.get(name),
-		),
-	);
 }
