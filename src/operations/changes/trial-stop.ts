@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { Step } from '../plan.ts';
 
@@ -26,9 +27,14 @@ export function describeTrialStop({ stopped, restored, failures, hasKept, oneWay
 	if (isUndecided) {
 		return [
 			t('The change is in place, but it is not confirmed.'),
-			t(
-				'A host that gets no confirmation puts the old state back by itself. To check and confirm the change, run `quorum fix` for these hosts.',
-			),
+			forFrontEnd({
+				commandLine: t(
+					'A host that gets no confirmation puts the old state back by itself. To check and confirm the change, run `quorum fix` for these hosts.',
+				),
+				editor: t(
+					'A host that gets no confirmation puts the old state back by itself. Diagnose again in a few minutes.',
+				),
+			}),
 		];
 	}
 	if (stopped.isKeep) {

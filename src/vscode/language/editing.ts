@@ -10,7 +10,7 @@ import {
 	type TextDocument,
 } from 'vscode';
 import type { App } from '../app.ts';
-import { Completions } from './completions.ts';
+import { Completions } from './completion/completions.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
 import { FileFindings } from './file-findings.ts';
 import { Fixes } from './fixes.ts';

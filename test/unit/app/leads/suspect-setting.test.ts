@@ -11,7 +11,6 @@ describe('A setting that differs', function () {
 		['etcd-1-086/ssh', 'etcd-1:/etc/systemd/system/etcd.service:10', /^Set `LimitNOFILE` to `16384`/],
 		['etcd-1-015/node', '/etc/systemd/system/etcd.service.d/limits.conf:2', /^Remove `LimitDATA`/],
 		['etcd-1-053/ssh', 'etcd-1:/etc/systemd/system/etcd.service:13', /^Find out why --peer-cert-allowed-cn of etcd/],
-		['etcd-3-021/ssh', 'etcd-1:/etc/etcd/etcd.conf.yml:6', /^Set `listen-peer-urls` to `http:\/\/10.78.0.11:2380`/],
 		['kubeadm-1-000/ssh', 'cp-1:/etc/kubernetes/manifests/kube-apiserver.yaml:16', /--allow-privileged .* to true/],
 	] as const) {
 		it(`gives the cause of ${name} its line and its first step`, () => {
@@ -20,6 +19,12 @@ describe('A setting that differs', function () {
 			assert.match(steps[0].text, step);
 		});
 	}
+
+	it('is no suspect if the value of the other members turns TLS off', () => {
+		const [cause] = judgeRecorded('etcd-3-021/ssh').causes;
+		assert.deepEqual([cause.location.line, hasSuspect(cause)], [6, false]);
+		assert.doesNotMatch(JSON.stringify(cause.steps), /http:/);
+	});
 
 	it('is no suspect if it cannot produce the error', () => {
 		assert.equal(judgeRecorded('etcd-1-015/ssh').causes[0].certainty, 'likely');

@@ -120,11 +120,13 @@ describe('The edit for a component that fails', function () {
 		assert.equal(etcd(...typo), 'restored');
 		assert.equal(etcd(...typo, { change: lost }), 'none');
 		const moved = ['--data-dir=/var/lib/etcd', '--data-dir=/var/lib/etdc'] as const;
-		const unused = state => ({
-			...lost(state),
+		const unused = exists => state => ({
+			etcdData: { ...lost(state).etcdData, exists },
 			unusedEtcdData: { ...state.etcdData, members: [member('a'), member('b')] },
 		});
-		assert.equal(etcd(...moved, { change: unused }), 'restored');
+		assert.equal(etcd(...moved, { change: unused(false) }), 'restored');
+		// An empty folder can be the mount point of the disk with the newer data.
+		assert.equal(etcd(...moved, { change: unused(true) }), 'none');
 		assert.equal(etcd(...moved, { change: lost }), 'none');
 	});
 

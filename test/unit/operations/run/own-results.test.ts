@@ -17,7 +17,7 @@ const steps: Pick<Step, 'id' | 'action'>[] = [
 
 for (const step of steps) {
 	describe(`The result of the step ${step.id}`, () => {
-		const plan = planOf([stepOf(1, { ...step, reliesOn: [], doneWhen: conditionOf(1) })]);
+		const plan = planOf([stepOf(1, { ...step, reliesOn: [], needsOwnResult: true, doneWhen: conditionOf(1) })]);
 
 		/** A double of an action whose response is lost. */
 		function setUp(exists: boolean) {

@@ -11,11 +11,11 @@ import {
 	type Position,
 	type TextDocument,
 } from 'vscode';
-import type { Completion } from '../../config/editor/completion-item.ts';
-import { completionsAt } from '../../config/editor/completion.ts';
-import { matchesNothing } from '../../config/editor/keep-typed.ts';
-import { targetsOf } from './file-targets.ts';
-import type { YamlExtension } from './yaml-extension.ts';
+import type { Completion } from '../../../config/editor/completion-item.ts';
+import { completionsAt } from '../../../config/editor/completion.ts';
+import { matchesNothing } from '../../../config/editor/keep-typed.ts';
+import { targetsOf } from '../file-targets.ts';
+import type { YamlExtension } from '../yaml-extension.ts';
 
 const kinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
 	field: CompletionItemKind.Property,

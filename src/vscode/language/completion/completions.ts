@@ -6,8 +6,8 @@ import type {
 	Position,
 	TextDocument,
 } from 'vscode';
-import { isOurs } from './ours.ts';
-import type { YamlExtension } from './yaml-extension.ts';
+import { isOurs } from '../ours.ts';
+import type { YamlExtension } from '../yaml-extension.ts';
 
 /** Completes fields, flags, and their values, by kind and version. */
 export class Completions implements CompletionItemProvider {
