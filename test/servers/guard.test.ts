@@ -56,7 +56,7 @@ describe('The guard of a start of etcd', function () {
 			original = await lab.readSettings(first);
 		});
 		afterEach(async () => {
-			const disarm = `systemctl stop 'quorum-put-back-*'; rm -f /var/lib/quorum/*/timer.*`;
+			const disarm = `systemctl stop 'quorum-put-back-*'; rm -f /var/lib/quorum/changes/*/timer.*`;
 			await first.run(`${disarm}; cat >${path}`, original);
 			await lab.start(lab.hosts);
 			await lab.awaitReady();

@@ -79,13 +79,14 @@ export class Administrator {
 		return hosts.filter((_, index) => areArmed[index]);
 	}
 
-	/** Starts the script of each armed timer again without its wait, and lets it finish. */
+	/** Runs the script of each armed timer without its wait. It gets a new unit, because a reload in the lab forgets the old one. */
 	async fireTimers(): Promise<void> {
 		await onEach(await this.listArmed(), async host => {
 			const log = await host.run(`for timer in $(${findTimers}); do
 					sed -i -E 's/^await [0-9]+ is_disarmed/await 0 is_disarmed/' $timer
 					grep -q '^await 0 is_disarmed' $timer
-					systemctl restart quorum-put-back-\${timer##*.}
+					systemctl stop quorum-put-back-\${timer##*.}
+					systemd-run --quiet --unit=quorum-put-back-again-\${timer##*.} /bin/sh $timer
 					echo $timer
 				done`);
 			const isAtWork = 'systemctl list-units --state=active "quorum-put-back-*" | grep put-back';
