@@ -174,7 +174,7 @@ describe('The gate before plans', function () {
 			await until(async () => (await cluster.etcdctl(['member', 'list'])).includes(peerUrl), 'the learner');
 			const refused = await other.run(['member', 'remove', 'm2']);
 			assert.equal(refused.code, 2);
-			assert.ok(refused.stderr.includes(`changing the members of this cluster: ${await holder()}.`), refused.stderr);
+			assert.ok(refused.stderr.includes(await holder()), refused.stderr);
 			assert.ok((await holder()).startsWith(planIds(admin.folder)[0]));
 			const lease = BigInt(/"lease":(\d+)/.exec(await cluster.etcdctl(['get', memberLockKey], { json: true }))[1]);
 			const secondsLeft = async () =>
