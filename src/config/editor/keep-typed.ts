@@ -53,7 +53,7 @@ function canEndLine({ kind }: Completion): boolean {
 }
 
 function toBare(word: string): string {
-	return word.replace(/^["'[]+|["'\]]+$/g, '');
+	return word.replace(/^["'[]+/, '').replace(/(?<!["'\]])["'\]]+$/, '');
 }
 
 /** After a dash or a dot, the editor may stop filtering an open list. So such a key closes it, and opens a new one. */
