@@ -46,7 +46,11 @@ describe('Data in an earlier form opens whole:', () => {
 
 	it('journals', () => {
 		for (const text of textsOf('state/quorum/plans/*')) {
-			assert.deepEqual(parseJournal(text)?.entries, linesOf(text));
+			const migrated = text.replace(
+				/"id":"(?:snapshot|member-add|(?:force|place|download)-[^"]+)",/g,
+				'$&"needsOwnResult":true,',
+			);
+			assert.deepEqual(parseJournal(text)?.entries, linesOf(migrated));
 		}
 	});
 
