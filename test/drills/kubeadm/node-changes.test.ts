@@ -51,7 +51,10 @@ describe('A change to a kubeadm node', function () {
 		];
 		const plans = await Promise.all(edits.map(([path, edit]) => planEdit(controlPlane, path, edit)));
 		assert.deepEqual(
-			plans.map(plan => [stepOf(plan, 'change').precheck?.kind, /etcd is unavailable/.test(plan.notes.join())]),
+			plans.map(plan => [
+				stepOf(plan, 'change').action.work.votes?.kind,
+				/etcd is unavailable/.test(plan.notes.join()),
+			]),
 			[
 				['node', true],
 				['node', true],
