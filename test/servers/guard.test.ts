@@ -41,8 +41,8 @@ describe('The guard of a start of etcd', function () {
 		await lab.etcdctl(second, `compact --physical ${revision}`);
 	}
 
-	async function startLab() {
-		lab = await HistoryLab.start(shape);
+	async function startLab(more = {}) {
+		lab = await HistoryLab.start({ ...shape, ...more });
 		[first, second, third] = lab.hosts;
 		changes = await openChanges(lab.cluster.machines);
 		// The command line of the administrator and this process then have the same states.
@@ -164,6 +164,20 @@ describe('The guard of a start of etcd', function () {
 			assert.equal(plan.losses.filter(loss => loss.includes(third.name)).length, 1);
 			await changes.complete(plan);
 			await lab.awaitWrites();
+		});
+	});
+
+	describe('in a cluster that requires a password', () => {
+		before(() => startLab({ hasTls: false, hasPasswords: true }));
+		after(() => lab?.close());
+
+		it('names a start without a comparison as a possible loss, but not a restart', async () => {
+			assert.deepEqual((await planEdit(first)).losses, []);
+			await lab.stop([first]);
+			const plan = await planEdit(first);
+			assert.equal(plan.losses.filter(loss => loss.includes(first.name)).length, 1);
+			await changes.complete(plan);
+			assert.equal(await activityOf(first), 'active');
 		});
 	});
 

@@ -2,6 +2,7 @@ import { t } from '../../../base/localize.ts';
 import { isStarted } from '../../../etcd/analysis/cluster.ts';
 import { isOfAnotherCluster, listStoredMembers } from '../../../host/analysis/own-cluster.ts';
 import { isLive, nameOrId } from '../../cluster-state.ts';
+import { onlyReports } from '../../gate/gate.ts';
 import { adviseReplacing, passGateFor } from '../../guard/live-data.ts';
 import { StartRefused, VotesMissing, type MemberStart, type Risk } from '../../guard/member-start.ts';
 import { adviseReplacement } from '../../guard/next-commands.ts';
@@ -67,6 +68,17 @@ function isAlone(host: MemberHost, { past }: MemberFiles, { given }: SeenCluster
 	return stored.length === 1 && given.logins.length === 1;
 }
 
+function notCompared(name: string): Risk {
+	return {
+		id: 'not-compared',
+		warning: t(
+			'Quorum cannot read the other members, for example because etcd requires a password. So it cannot tell whether {0} has damaged or old data, neither before nor after its start.',
+			name,
+		),
+		loss: t('If the data on {0} differs from that of the other members, it serves wrong values or lacks keys.', name),
+	};
+}
+
 interface SeenMember {
 	readonly host: MemberHost;
 	readonly files: MemberFiles;
@@ -74,7 +86,7 @@ interface SeenMember {
 }
 
 async function judgeWithQuorum(
-	{ name, gate }: MemberStart,
+	{ name, gate, way }: MemberStart,
 	{ host, files, votes }: SeenMember,
 	{ cluster, signal, tell }: Guarding,
 ): Promise<Risk[]> {
@@ -89,7 +101,9 @@ async function judgeWithQuorum(
 		]);
 	}
 	if (!live) {
-		return [];
+		// A way back returns a member that the plan itself has interrupted.
+		const joins = way === 'forward' && !votes.mayVote && !onlyReports(gate);
+		return joins ? [notCompared(name)] : [];
 	}
 	const own = live.state.members.find(({ id }) => id === votes.ownId);
 	const risks = passGateFor(own, live.state, gate);
