@@ -189,7 +189,8 @@ export const suites = {
 	},
 	rollout: {
 		size: 'lab',
-		files: ['test/drills/kubeadm/rollout.test.ts'],
+		files: ['rollout', 'kubespray'].map(name => `test/drills/kubeadm/${name}.test.ts`),
+		atOnce: 1,
 		needs: { namespaces: true, sshd: true, upgradeNodes: true },
 		alone: true,
 	},

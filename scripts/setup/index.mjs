@@ -3,6 +3,7 @@ import { ensureChromium } from './chromium.mjs';
 import { assertClusterCanRun, ensureCluster, ensureDrillNodes } from './cluster.mjs';
 import { ensureClusterApi } from './cluster-api.mjs';
 import { ensureCodeServer } from './code-server.mjs';
+import { installKubeadmFromConda, oldKubeadmVersions } from './conda.mjs';
 import { ensureDiskTools } from './disk-tools.mjs';
 import { ensureDrillTools } from './drills.mjs';
 import { ensureEtcd } from './etcd.mjs';
@@ -60,6 +61,11 @@ async function servers(
 			});
 		}
 		if (builtKubernetes) {
+			for (const version of oldKubeadmVersions) {
+				await step(`kubeadm ${version}`, async () =>
+					(await installKubeadmFromConda(version)).fresh ? 'conda-forge' : 'cache',
+				);
+			}
 			await step('Helm', async () => {
 				const { version, source } = await ensureHelm();
 				return `${version} (${source})`;

@@ -35,6 +35,7 @@ export type StateQuestion =
 	| 'found'
 	| 'certificate'
 	| 'pki'
+	| 'resolved'
 	| 'pair'
 	| 'kubeconfig'
 	| 'podlog'

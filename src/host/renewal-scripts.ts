@@ -1,4 +1,5 @@
 // POSIX scripts that renew certificates on a node of kubeadm, for the plan and for the steps by hand. They print no key.
+import { usualCertificatesDir } from './analysis/certificates.ts';
 import { restartPods } from './pod-restart.ts';
 
 export const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.pem';
@@ -8,16 +9,22 @@ export function backupFile(name: string): string {
 	return `/var/lib/quorum/${name}.tar`;
 }
 
-/** `$1`: the archive. One that exists is kept, because it has the older files. kubeadm leaves copies of etcd in `tmp`. */
-export const backUp = `set -e; umask 077; mkdir -p "\${1%/*}"
-[ -e "$1" ] || { tar -C / --exclude=etc/kubernetes/tmp -chf "$1.part" etc/kubernetes var/lib/kubelet/pki; sync; mv "$1.part" "$1"; }`;
+/** `$1`: the archive, `$2`: `certificatesDir`. An archive that exists is kept, because it has the older files. kubeadm leaves copies of etcd in `tmp`. */
+export const backUp = `set -e; umask 077; mkdir -p "\${1%/*}"; case $2 in /etc/kubernetes/*) more= ;; *) more=\${2#/} ;; esac
+[ -e "$1" ] || { tar -C / --exclude=etc/kubernetes/tmp -chf "$1.part" etc/kubernetes var/lib/kubelet/pki \${more:+"$more"}; sync; mv "$1.part" "$1"; }`;
 
 /**
- * `$1`: the archive, `$2`: the root folder. Prints a certificate that differs from its copy. Unpacks all files, because tar stores
+ * `$1`: the archive, `$2`: the root folder, `$3`: `certificatesDir`. Prints a certificate that differs from its copy. Unpacks all files, because tar stores
  * one that has two paths as a link.
  */
 export const isBackedUp = `set -e; d=$(mktemp -d "$1.XXXXXX"); trap 'rm -rf "$d"' EXIT; tar -C "$d" -xf "$1"; cd "$2"
-for f in etc/kubernetes/pki/*.crt etc/kubernetes/pki/etcd/*.crt; do [ ! -f "$f" ] || cmp -s "$f" "$d/$f" || { echo "/$f"; exit 1; }; done`;
+for f in "\${3#/}"/*.crt "\${3#/}"/etcd/*.crt; do [ ! -f "$f" ] || cmp -s "$f" "$d/$f" || { echo "/$f"; exit 1; }; done`;
+
+/** Without its flag, kubeadm uses the default folder, whatever its ConfigMap says. */
+export function renewAll(certificatesDir: string): [string, ...string[]] {
+	const flags = certificatesDir === usualCertificatesDir ? [] : [`--cert-dir=${certificatesDir}`];
+	return ['kubeadm', 'certs', 'renew', 'all', ...flags];
+}
 
 /** `$1`: the seconds for a shutdown. Restarts the pods that read their credentials only once. etcd reloads its files. */
 export const restartControlPlane = `${restartPods}
@@ -36,11 +43,11 @@ kubectl --kubeconfig=/etc/kubernetes/admin.conf --server="https://$api" --tls-se
 /** Prints a signing request with the kubelet's present name and key. */
 export const requestForKubelet = `openssl x509 -x509toreq -in ${kubeletCertificate} -signkey ${kubeletCertificate}`;
 
-/** `$1`: the node's name. Signs the request on standard input, unless it asks for another identity. */
+/** `$1`: the node's name, `$2`: `certificatesDir`. Signs the request on standard input, unless it asks for another identity. */
 export const signForKubelet = `set -e; d=$(mktemp -d); trap "rm -r $d" EXIT; cat >$d/request
 openssl req -in $d/request -noout -subject -nameopt RFC2253 | grep -qxF -e "subject=CN=system:node:$1,O=system:nodes" || { echo "The request is not that of node $1." >&2; exit 1; }
 printf "keyUsage=critical,digitalSignature\\nextendedKeyUsage=clientAuth\\nbasicConstraints=critical,CA:FALSE\\n" >$d/usage
-openssl x509 -req -in $d/request -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key -set_serial 0x$(openssl rand -hex 16) -days 365 -extfile $d/usage`;
+openssl x509 -req -in $d/request -CA "$2/ca.crt" -CAkey "$2/ca.key" -set_serial 0x$(openssl rand -hex 16) -days 365 -extfile $d/usage`;
 
 /** The kubelet renews only the certificate in the file `$now`, and not one that is embedded in its kubeconfig. */
 const useCurrentFile = `sed -i -E "s#(client-certificate|client-key)-data:.*#\\1: $now#" /etc/kubernetes/kubelet.conf`;
@@ -56,7 +63,7 @@ certificate=$(openssl x509); [ "$(echo "$certificate" | openssl x509 -noout -pub
 { echo "$certificate"; openssl pkey -in $now; } >$new.part; mv $new.part $new; [ -L $now ] || mv $now $now.expired; ln -sf $new $now
 ${useCurrentFile}; systemctl restart kubelet`;
 
-/** `$1`: the node's name. For a node that has the key of the CA. */
+/** Has the arguments of `signForKubelet`. For a node that has the key of the CA. */
 export const renewKubelet = `${requestForKubelet} | (${signForKubelet}) | (${installForKubelet})`;
 
 /** Defines `pem FILE`, which prints a certificate file or the client certificate of a kubeconfig. */

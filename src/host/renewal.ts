@@ -4,6 +4,7 @@ import type { HostCertificate } from '../model/host.ts';
 import { installationOfHost } from '../procedures/find-installation.ts';
 import { renewCertificates } from '../procedures/renew-certificates.ts';
 import { isManaged } from '../procedures/vendor.ts';
+import { certificateAt, certificatesDirOf, resolveCertificatePath } from './analysis/certificates.ts';
 import type { Machine } from './analysis/machine.ts';
 import { readGraceSeconds } from './pod-restart.ts';
 import * as scripts from './renewal-scripts.ts';
@@ -23,7 +24,7 @@ export function renewalSteps(hosts: readonly Machine[], expired: Expired): Step[
 		if (isManaged(installation)) {
 			return renewCertificates(installation, { component: 'kubelet', name: host.name, host: placeOf(host) });
 		}
-		const others = expired(host).filter(({ path }) => installation.kind !== 'kubeadm' || !isRenewable(path));
+		const others = expired(host).filter(({ path }) => installation.kind !== 'kubeadm' || !isRenewable(path, host));
 		return others.map(({ path }) =>
 			manual(t('Replace {0} with a new certificate for the same names from the same CA.', path), {
 				host: placeOf(host),
@@ -31,7 +32,7 @@ export function renewalSteps(hosts: readonly Machine[], expired: Expired): Step[
 		);
 	});
 	const nodes = hosts.filter(({ state }) => installationOfHost(state).kind === 'kubeadm');
-	const planes = nodes.filter(host => expired(host).some(({ path }) => isOfKubeadm(path)));
+	const planes = nodes.filter(host => expired(host).some(({ path }) => isOfKubeadm(path, host)));
 	const kubelets = nodes.filter(host => expired(host).some(({ path }) => isOfKubelet(path)));
 	const signer = nodes.find(hasAuthorityKey);
 	const signable = kubelets.filter(host => hasAuthorityKey(host) || signer?.destination !== undefined);
@@ -68,22 +69,41 @@ function byHand(planes: readonly Machine[], kubelets: readonly Machine[], signer
 	const steps: Step[] = [];
 	for (const host of new Set([...planes, ...kubelets])) {
 		const file = scripts.backupFile(`certificates-${host.state.now}`);
-		steps.push(run(host, t('Back up the certificates and kubeconfigs.'), script(scripts.backUp, file)));
+		steps.push(
+			run(
+				host,
+				t('Back up the certificates and kubeconfigs.'),
+				script(scripts.backUp, file, certificatesDirOf(host.state)),
+			),
+		);
 	}
 	for (const host of planes) {
-		const calls = [onHost('kubeadm', 'certs', 'renew', 'all'), onHost('systemctl', 'restart', 'kubelet')];
+		const calls = [
+			onHost(...scripts.renewAll(certificatesDirOf(host.state))),
+			onHost('systemctl', 'restart', 'kubelet'),
+		];
 		steps.push(starting(run(host, t('Renew the certificates.'), ...calls)));
 	}
 	for (const host of kubelets) {
 		const node = host.state.nodeName ?? host.state.hostname;
 		if (hasAuthorityKey(host)) {
-			steps.push(run(host, t("Renew the kubelet's client certificate."), script(scripts.renewKubelet, node)));
+			steps.push(
+				run(
+					host,
+					t("Renew the kubelet's client certificate."),
+					script(scripts.renewKubelet, node, certificatesDirOf(host.state)),
+				),
+			);
 		} else if (signer) {
 			const [request, signed] = [`/root/${node}.csr`, `/root/${node}.crt`];
 			steps.push(
 				run(host, t('Create a signing request.'), script(`${scripts.requestForKubelet} >"$1"`, request)),
 				manual(t('Copy {0} from {1} to {2}.', request, host.name, signer.name)),
-				run(signer, t('Sign the request.'), script(`(${scripts.signForKubelet}) <"$2" >"$3"`, node, request, signed)),
+				run(
+					signer,
+					t('Sign the request.'),
+					script(`(${scripts.signForKubelet}) <"$3" >"$4"`, node, certificatesDirOf(signer.state), request, signed),
+				),
 				manual(t('Copy {0} from {1} to {2}.', signed, signer.name, host.name)),
 				run(host, t("Renew the kubelet's client certificate."), script(`(${scripts.installForKubelet}) <"$1"`, signed)),
 			);
@@ -110,7 +130,7 @@ function placeOf({ name, destination }: Machine): string | undefined {
 }
 
 function hasAuthorityKey({ state }: Machine): boolean {
-	return state.certificates.some(({ path, pair }) => path === '/etc/kubernetes/pki/ca.crt' && pair === 'matches');
+	return certificateAt(state, `${certificatesDirOf(state)}/ca.crt`)?.pair === 'matches';
 }
 
 function isOfKubelet(path: string): boolean {
@@ -118,14 +138,18 @@ function isOfKubelet(path: string): boolean {
 }
 
 /** What `kubeadm certs renew all` writes. */
-function isOfKubeadm(path: string): boolean {
-	return /^\/etc\/kubernetes\/(?:(?:admin|super-admin|controller-manager|scheduler)\.conf|pki\/(?:apiserver(?:-etcd-client|-kubelet-client)?|front-proxy-client|etcd\/(?:server|peer|healthcheck-client))\.crt)$/.test(
-		path,
+function isOfKubeadm(path: string, { state }: Machine): boolean {
+	const name = resolveCertificatePath(path, state).replace(`${certificatesDirOf(state)}/`, '');
+	return (
+		/^\/etc\/kubernetes\/(?:admin|super-admin|controller-manager|scheduler)\.conf$/.test(path) ||
+		/^(?:apiserver(?:-etcd-client|-kubelet-client)?|front-proxy-client|etcd\/(?:server|peer|healthcheck-client))\.crt$/.test(
+			name,
+		)
 	);
 }
 
-function isRenewable(path: string): boolean {
-	return isOfKubeadm(path) || isOfKubelet(path);
+function isRenewable(path: string, host: Machine): boolean {
+	return isOfKubeadm(path, host) || isOfKubelet(path);
 }
 
 export function expiredAuthorityAdvice(path: string): string {

@@ -7,6 +7,7 @@ import { objectActionShape, objectConditionShape, type ObjectCondition } from '.
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
 import { configActionShape } from './rollout/config-step.ts';
+import { servingActionShape } from './rollout/serving-step.ts';
 
 export type EtcdAction = Infer<typeof etcdAction>;
 const etcdAction = v.object({
@@ -56,6 +57,7 @@ export const actionShape = v.variant('kind', [
 	kubernetesActionShape,
 	objectActionShape,
 	configActionShape,
+	servingActionShape,
 	nodeActionShape,
 	diagnoseActionShape,
 	v.object({

@@ -2,6 +2,7 @@ import { ExpectedError } from '../base/errors.ts';
 import type { DiagnoseAction } from './changes/diagnosis-shape.ts';
 import type { Action, AllOf, Condition, LogCondition } from './plan.ts';
 import type { ConfigAction } from './rollout/config-step.ts';
+import type { ServingAction } from './rollout/serving-step.ts';
 
 export interface Seen {
 	readonly holds: boolean;
@@ -48,4 +49,5 @@ export type Executors = {
 	readonly log?: Pick<Executor<never, LogCondition>, 'ask'>;
 	readonly diagnose?: Pick<Executor<DiagnoseAction, never>, 'act'>;
 	readonly config?: Pick<Executor<ConfigAction, never>, 'act'>;
+	readonly 'serving-certificate'?: Pick<Executor<ServingAction, never>, 'act'>;
 };

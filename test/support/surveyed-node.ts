@@ -23,6 +23,7 @@ export function surveyedNode(name: string, changes: Partial<SurveyedNode> = {}):
 		hostname: name,
 		isRoot: true,
 		role: 'control-plane',
+		certificatesDir: '/etc/kubernetes/pki',
 		missingTools: [],
 		authorities: [authority],
 		server: valid,

@@ -3,6 +3,21 @@ import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '
 import { componentIn } from './machine.ts';
 import { hasExpired, validUntil } from '../../model/certificate-age.ts';
 
+export const usualCertificatesDir = '/etc/kubernetes/pki';
+
+type Folders = Pick<HostState, 'certificateFolders'>;
+
+/** Where kubeadm has its certificates on this host. */
+export function certificatesDirOf({ certificateFolders }: Folders): string {
+	return certificateFolders?.[0] ?? usualCertificatesDir;
+}
+
+/** The same file by its path in `certificatesDirOf`, if `path` leads there through a link. */
+export function resolveCertificatePath(path: string, state: Folders): string {
+	const folder = state.certificateFolders?.find(each => path.startsWith(`${each}/`));
+	return folder === undefined ? path : `${certificatesDirOf(state)}${path.slice(folder.length)}`;
+}
+
 export function pathOf(component: HostComponent | undefined, flag: string): string | undefined {
 	return component?.paths.find(({ namedBy }) => namedBy === flag)?.path;
 }

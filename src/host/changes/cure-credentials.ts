@@ -5,7 +5,14 @@ import { certificateAt } from '../analysis/certificates.ts';
 import { brokenOn } from '../analysis/condition.ts';
 import type { Machine } from '../analysis/machine.ts';
 import { accessFails, componentFails, type HostExplanation } from '../reasons/explanation.ts';
-import { findKubeadmFile, isDamaged, kubeadmFiles, lacksOwnAddress, type KubeadmFile } from './kubeadm-files.ts';
+import {
+	findKubeadmFile,
+	findServingFile,
+	isDamaged,
+	lacksOwnAddress,
+	listKubeadmFiles,
+	type KubeadmFile,
+} from './kubeadm-files.ts';
 import type { ClusterFacts, NodeInCluster } from './kubeadm-settings.ts';
 import { stepsOfMachineChanges } from './machine-steps.ts';
 import { hasStrayServer, remakeCredentials, warnOfLostNames } from './remake-credentials.ts';
@@ -34,7 +41,8 @@ export function cureCredentials(
 	const changes = [...new Map(cures.map(cure => [JSON.stringify(cure), withWaiting(cure, explanation)])).values()];
 	const own = stepsOfMachineChanges(changes, machine).map(step => {
 		const [change] = step.changes ?? [];
-		const file = change?.kind === 'remake-credentials' ? findKubeadmFile(change.paths[0] ?? '') : undefined;
+		const file =
+			change?.kind === 'remake-credentials' ? findKubeadmFile(change.paths[0] ?? '', machine.state) : undefined;
 		const warning = file && warnOfLostNames(file, node);
 		return warning === undefined ? step : { ...step, warning };
 	});
@@ -49,16 +57,16 @@ function listBlamed(explanation: HostExplanation, node: NodeInCluster): readonly
 		return files;
 	}
 	const [root] = components;
-	const own = kubeadmFiles.filter(({ user }) => user === root?.component);
+	const own = listKubeadmFiles(state).filter(({ user }) => user === root?.component);
 	if (id === 'host/endpoint-unreachable') {
-		const used = kubeadmFiles.filter(({ user }) => components.some(({ component }) => component === user));
+		const used = listKubeadmFiles(state).filter(({ user }) => components.some(({ component }) => component === user));
 		const kubeconfigs = used.filter(({ phase }) => phase[0] === 'kubeconfig');
 		return kubeconfigs.filter(file => hasStrayServer(file, node)).map(({ paths }) => paths[0]);
 	}
 	if (!root || (id !== componentFails().id && id !== accessFails().id) || findings.length > 0 || isSymptom) {
 		return [];
 	}
-	const served = findKubeadmFile('/etc/kubernetes/pki/apiserver.crt');
+	const served = findServingFile(state);
 	if (id === accessFails().id && fault === 'certificate-unusable' && served && lacksOwnAddress(served, state)) {
 		return [served.paths[0]];
 	}
@@ -84,7 +92,7 @@ function isWrong(file: KubeadmFile, { fault }: HostExplanation, node: NodeInClus
 }
 
 function findCure(path: string, explanation: HostExplanation, node: NodeInCluster): Cure | undefined {
-	const file = findKubeadmFile(path);
+	const file = findKubeadmFile(path, node.machine.state);
 	if (!file) {
 		return restoreAuthority(path, node);
 	}

@@ -1,6 +1,6 @@
 import { hostOf, isNamed } from '../../base/hosts.ts';
 import type { HostCertificate, HostComponent, HostState } from '../../model/host.ts';
-import { certificateAt, pathOf } from '../analysis/certificates.ts';
+import { certificateAt, certificatesDirOf, pathOf, resolveCertificatePath } from '../analysis/certificates.ts';
 import { componentIn } from '../analysis/machine.ts';
 import { kubeletCertificate } from '../renewal-scripts.ts';
 
@@ -16,38 +16,49 @@ export interface KubeadmFile {
 	readonly flags: readonly string[];
 }
 
-const pki = '/etc/kubernetes/pki';
 const api = 'kube-apiserver';
 
-/** `name` and `authority` are kubeadm's names for the certificate and its CA. */
-function certificate(name: string, authority: string, user: string, ...flags: readonly string[]): KubeadmFile {
-	const stemOf = (each: string): string => `${pki}/${each.replace(/^etcd-/, 'etcd/')}`;
-	const paths = [`${stemOf(name)}.crt`, `${stemOf(name)}.key`] as const;
-	return { phase: ['certs', name], paths, authority: `${stemOf(authority)}.crt`, user, flags };
+/** With their paths on this host. Source: "PKI certificates and requirements" in the Kubernetes documentation. */
+export function listKubeadmFiles(state: HostState): KubeadmFile[] {
+	const stemOf = (name: string): string => `${certificatesDirOf(state)}/${name.replace(/^etcd-/, 'etcd/')}`;
+	// `name` and `authority` are kubeadm's names for the certificate and its CA.
+	const certificate = (name: string, authority: string, user: string, ...flags: readonly string[]): KubeadmFile => {
+		const paths = [`${stemOf(name)}.crt`, `${stemOf(name)}.key`] as const;
+		return { phase: ['certs', name], paths, authority: `${stemOf(authority)}.crt`, user, flags };
+	};
+	const kubeconfig = (name: string, user?: string): KubeadmFile => ({
+		phase: ['kubeconfig', name],
+		paths: [`/etc/kubernetes/${name}.conf`],
+		authority: `${stemOf('ca')}.crt`,
+		...(user === undefined ? { flags: [] } : { user, flags: ['kubeconfig'] }),
+	});
+	return [
+		certificate('apiserver', 'ca', api, 'tls-cert-file', 'tls-private-key-file'),
+		certificate('apiserver-kubelet-client', 'ca', api, 'kubelet-client-certificate', 'kubelet-client-key'),
+		certificate('apiserver-etcd-client', 'etcd-ca', api, 'etcd-certfile', 'etcd-keyfile'),
+		certificate('front-proxy-client', 'front-proxy-ca', api, 'proxy-client-cert-file', 'proxy-client-key-file'),
+		certificate('etcd-server', 'etcd-ca', 'etcd', 'cert-file', 'key-file'),
+		certificate('etcd-peer', 'etcd-ca', 'etcd', 'peer-cert-file', 'peer-key-file'),
+		kubeconfig('admin'),
+		kubeconfig('controller-manager', 'kube-controller-manager'),
+		kubeconfig('scheduler', 'kube-scheduler'),
+		kubeconfig('kubelet', 'kubelet'),
+	];
 }
 
-function kubeconfig(name: string, user?: string): KubeadmFile {
-	const own = user === undefined ? { flags: [] } : { user, flags: ['kubeconfig'] };
-	return { phase: ['kubeconfig', name], paths: [`/etc/kubernetes/${name}.conf`], authority: `${pki}/ca.crt`, ...own };
+export function findKubeadmFile(path: string, state: HostState): KubeadmFile | undefined {
+	const written = path === kubeletCertificate ? '/etc/kubernetes/kubelet.conf' : resolveCertificatePath(path, state);
+	return listKubeadmFiles(state).find(({ paths }) => paths.includes(written));
 }
 
-/** Source: "PKI certificates and requirements" in the Kubernetes documentation. */
-export const kubeadmFiles: readonly KubeadmFile[] = [
-	certificate('apiserver', 'ca', api, 'tls-cert-file', 'tls-private-key-file'),
-	certificate('apiserver-kubelet-client', 'ca', api, 'kubelet-client-certificate', 'kubelet-client-key'),
-	certificate('apiserver-etcd-client', 'etcd-ca', api, 'etcd-certfile', 'etcd-keyfile'),
-	certificate('front-proxy-client', 'front-proxy-ca', api, 'proxy-client-cert-file', 'proxy-client-key-file'),
-	certificate('etcd-server', 'etcd-ca', 'etcd', 'cert-file', 'key-file'),
-	certificate('etcd-peer', 'etcd-ca', 'etcd', 'peer-cert-file', 'peer-key-file'),
-	kubeconfig('admin'),
-	kubeconfig('controller-manager', 'kube-controller-manager'),
-	kubeconfig('scheduler', 'kube-scheduler'),
-	kubeconfig('kubelet', 'kubelet'),
-];
+/** The certificate that the API server presents. */
+export function findServingFile(state: HostState): KubeadmFile | undefined {
+	return listKubeadmFiles(state).find(({ phase }) => phase[1] === 'apiserver');
+}
 
-export function findKubeadmFile(path: string): KubeadmFile | undefined {
-	const written = path === kubeletCertificate ? '/etc/kubernetes/kubelet.conf' : path;
-	return kubeadmFiles.find(({ paths }) => paths.includes(written));
+/** kubeadm takes the cluster's CA for an external one if its key is not on the node. */
+export function hasExternalAuthority(state: HostState): boolean {
+	return certificateAt(state, `${certificatesDirOf(state)}/ca.crt`)?.pair === 'missing';
 }
 
 export function userOf({ user }: KubeadmFile, state: HostState): HostComponent | undefined {
@@ -56,7 +67,9 @@ export function userOf({ user }: KubeadmFile, state: HostState): HostComponent |
 
 /** If a flag names another file, the flag may be the mistake, and a new file would not be read. */
 export function isUsedAsUsual(file: KubeadmFile, state: HostState): boolean {
-	return file.flags.every((flag, index) => pathOf(userOf(file, state), flag) === file.paths[index]);
+	return file.flags.every(
+		(flag, index) => resolveCertificatePath(pathOf(userOf(file, state), flag) ?? '', state) === file.paths[index],
+	);
 }
 
 export function certificateOf(

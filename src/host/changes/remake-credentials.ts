@@ -3,9 +3,22 @@ import { t } from '../../base/localize.ts';
 import { hasExpired } from '../../model/certificate-age.ts';
 import type { CredentialChange } from '../../model/changes/machine-change.ts';
 import type { HostState } from '../../model/host.ts';
-import { certificateAt } from '../analysis/certificates.ts';
+import {
+	certificateAt,
+	certificatesDirOf,
+	resolveCertificatePath,
+	usualCertificatesDir,
+} from '../analysis/certificates.ts';
 import { componentIn, isRead } from '../analysis/machine.ts';
-import { certificateOf, isOfServer, isUsedAsUsual, kubeadmFiles, userOf, type KubeadmFile } from './kubeadm-files.ts';
+import {
+	certificateOf,
+	hasExternalAuthority,
+	isOfServer,
+	isUsedAsUsual,
+	listKubeadmFiles,
+	userOf,
+	type KubeadmFile,
+} from './kubeadm-files.ts';
 import { findKubeadmSettings, knowsFormerNames, type NodeInCluster } from './kubeadm-settings.ts';
 
 /** The change that lets kubeadm write a file again. Undefined unless the new one is certain to fit the cluster. */
@@ -19,10 +32,11 @@ export function remakeCredentials(file: KubeadmFile, node: NodeInCluster): Crede
 	const user = userOf(file, state);
 	const isMissing = (path: string): boolean =>
 		user
-			? user.paths.some(each => each.path === path && each.found === 'nothing')
+			? user.paths.some(each => resolveCertificatePath(each.path ?? '', state) === path && each.found === 'nothing')
 			: state.kubeconfigs.every(each => each.path !== path);
 	// etcd reads its certificates at each handshake.
 	const needsStart = user !== undefined && !(user.component === 'etcd' && user.process);
+	const certificatesDir = certificatesDirOf(state);
 	return {
 		kind: 'remake-credentials',
 		host: name,
@@ -31,7 +45,8 @@ export function remakeCredentials(file: KubeadmFile, node: NodeInCluster): Crede
 		paths: file.paths,
 		existing: file.paths.filter(path => !isMissing(path)),
 		backup: `/etc/kubernetes/backup-${state.now}`,
-		settings,
+		settings: { ...settings, ...(certificatesDir !== usualCertificatesDir && { certificatesDir }) },
+		...(hasExternalAuthority(state) && { ownAuthority: file.authority }),
 	};
 }
 
@@ -42,8 +57,8 @@ function maySign(file: KubeadmFile, { machine: { state }, others }: NodeInCluste
 		return false;
 	}
 	const copies = others.flatMap(other => certificateAt(other.state, file.authority)?.fingerprint ?? []);
-	const siblings = kubeadmFiles
-		.filter(each => each !== file && each.authority === file.authority)
+	const siblings = listKubeadmFiles(state)
+		.filter(each => each.paths[0] !== file.paths[0] && each.authority === file.authority)
 		.flatMap(each => certificateOf(each, state) ?? [])
 		.filter(({ certificate }) => certificate);
 	const signed = siblings.filter(({ signedBy }) => signedBy.includes(file.authority));
@@ -60,12 +75,12 @@ const backdatedMs = 300_000;
 /** kubeadm chooses the subject. A renamed host would join as a second node, and etcd can be set to accept other names only. */
 function isForRightName(file: KubeadmFile, state: HostState): boolean {
 	if (file.user === 'kubelet') {
-		const names = certificateAt(state, '/etc/kubernetes/pki/apiserver.crt')?.certificate?.names ?? [];
+		const names = certificateAt(state, `${certificatesDirOf(state)}/apiserver.crt`)?.certificate?.names ?? [];
 		const issuedTo = /CN=system:node:([\w.-]+)/.exec(certificateOf(file, state)?.certificate?.subject ?? '')?.[1];
 		return issuedTo === undefined ? names.includes(state.nodeName ?? '') : issuedTo === state.nodeName;
 	}
 	const flags = Object.keys(componentIn(state, 'etcd')?.flags ?? {});
-	return !file.authority.includes('/etcd/') || flags.every(flag => !flag.includes('cert-allowed-'));
+	return !file.authority.endsWith('/etcd/ca.crt') || flags.every(flag => !flag.includes('cert-allowed-'));
 }
 
 /** Whether this kubeconfig alone has a server, and that fails while the API server of its node works. A local one can be a proxy. */

@@ -1,9 +1,9 @@
 import { hasExpired } from '../../model/certificate-age.ts';
 import type { AuthorityChange } from '../../model/changes/machine-change.ts';
 import { hostFileName, type HostCertificate, type HostComponent, type HostState } from '../../model/host.ts';
-import { certificateAt, hasSignedAny, pathOf } from '../analysis/certificates.ts';
+import { certificateAt, hasSignedAny, pathOf, resolveCertificatePath } from '../analysis/certificates.ts';
 import { isRead, type Machine } from '../analysis/machine.ts';
-import { certificateOf, kubeadmFiles } from './kubeadm-files.ts';
+import { certificateOf, listKubeadmFiles } from './kubeadm-files.ts';
 import type { NodeInCluster } from './kubeadm-settings.ts';
 
 /** A flag for a CA of etcd, and the one for a certificate that this CA usually signs. */
@@ -58,7 +58,9 @@ function readsFile({ paths }: HostComponent, path: string): boolean {
 
 /** The certificate files of the host that this CA should have signed. */
 function listLeaves(path: string, state: HostState): HostCertificate[] {
-	const ofKubeadm = kubeadmFiles.filter(({ authority, phase }) => authority === path && phase[0] === 'certs');
+	const ofKubeadm = listKubeadmFiles(state).filter(
+		({ authority, phase }) => authority === resolveCertificatePath(path, state) && phase[0] === 'certs',
+	);
 	const ofEtcd = state.components.flatMap(one =>
 		flagsOfEtcd.flatMap(([authority, leaf]) => (pathOf(one, authority) === path ? [pathOf(one, leaf)] : [])),
 	);

@@ -1,18 +1,21 @@
 import type { X509Certificate } from 'node:crypto';
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
 import { certificateOf, parsePem } from '../../net/certificates.ts';
+import { certificatesDirOf } from '../analysis/certificates.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { absolutePath, folderOf } from '../paths.ts';
 import { defined, fieldsOf, healthAt, linesOf, modifiedAt } from '../state/answers.ts';
+import { readCertificateFolders } from '../state/certificate-folders.ts';
 
 /** The certificates and kubeconfigs of the components. */
 export function credentialsOf(
 	facts: HostFacts,
 	components: readonly HostComponent[],
-): Pick<HostState, 'certificates' | 'kubeconfigs'> {
+): Pick<HostState, 'certificateFolders' | 'certificates' | 'kubeconfigs'> {
 	// With K3s and RKE2, kubeadm's files are those of a former installation.
 	const isRancher = components.some(({ component }) => component === 'k3s' || component === 'rke2');
-	const folders = isRancher ? [] : ['/etc/kubernetes/pki', '/var/lib/kubelet/pki'];
+	const ofKubeadm = defined({ certificateFolders: isRancher ? undefined : readCertificateFolders(facts, components) });
+	const folders = isRancher ? [] : [certificatesDirOf(ofKubeadm), '/var/lib/kubelet/pki'];
 	const usual = isRancher ? [] : ['admin', 'super-admin', 'kubelet', 'controller-manager', 'scheduler'];
 	const configs = new Set(usual.map(name => `/etc/kubernetes/${name}.conf`));
 	/** The file of the private key, by certificate. */
@@ -93,7 +96,7 @@ export function credentialsOf(
 			modifiedAt: modifiedAt(facts, path),
 		});
 	});
-	return { certificates, kubeconfigs };
+	return { ...ofKubeadm, certificates, kubeconfigs };
 }
 
 function describeAuthority(

@@ -3,7 +3,7 @@ import type { HostComponent, HostState } from '../../model/host.ts';
 import { setupOf } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { filesIn, manifestFolder as usualFolder, podOf } from '../static-pods.ts';
-import { defined, healthAt } from './answers.ts';
+import { defined, foundAt, healthAt } from './answers.ts';
 import { isInUse, serviceNamed, staticPodsOf } from './components.ts';
 import { readContainerd } from './containerd.ts';
 import { readKubeletSettings, type KubeletSettings } from './kubelet.ts';
@@ -43,8 +43,9 @@ export function readKubeadmNode(
 		pod => pod.component !== 'etcd' || pod.manifests.length > 0 || !isInUse(etcd?.unit),
 	);
 	const etcdPod = pods.find(({ component }) => component === 'etcd');
+	const isOfClusterApi = /file$/.test(foundAt(facts, '/run/cluster-api/bootstrap-success.complete')) || undefined;
 	return {
-		setup: defined({ nodeName, manifestFolder, runtime }),
+		setup: defined({ nodeName, manifestFolder, runtime, isOfClusterApi }),
 		components: [...(service ? [service] : []), { ...kubelet, ...defined({ health }) }, ...pods],
 		folders: ['/etc/kubernetes', flag('root-dir') ?? '/var/lib/kubelet', root],
 		dataDir: etcdPod && readDataDir(facts, files, etcdPod),

@@ -1,5 +1,6 @@
 import { flagValues } from '../../config/parse/command-line.ts';
 import type { HostComponent } from '../../model/host.ts';
+import { kubesprayPaths } from '../analysis/kubespray.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { absolutePath, folderOf } from '../paths.ts';
 import { filesIn } from '../static-pods.ts';
@@ -12,6 +13,14 @@ export interface KubeletSettings {
 	readonly manifestFolder: string | undefined;
 	flag(name: string): string | undefined;
 }
+
+/** Those of kubeadm and its packages, and that of Kubespray. */
+const flagFiles = [
+	'/var/lib/kubelet/kubeadm-flags.env',
+	'/etc/default/kubelet',
+	'/etc/sysconfig/kubelet',
+	kubesprayPaths.kubeletFlags,
+];
 
 /** Those of the running kubelet, else of its unit, else the files of kubeadm. A flag overrides the configuration. */
 export function readKubeletSettings(
@@ -28,9 +37,7 @@ export function readKubeletSettings(
 		? filesIn(facts, absolutePath(flags['config-dir'])).filter(({ subject }) => subject.endsWith('.conf'))
 		: [];
 	const config = files.readSettings(configFile, dropIns, 'kubelet-config');
-	const extra = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet', '/etc/sysconfig/kubelet']
-		.map(path => files.read(path, 'kubelet-flags'))
-		.join('\n');
+	const extra = flagFiles.map(path => files.read(path, 'kubelet-flags')).join('\n');
 	const inFiles = flagValues('kubelet', extra.replace(/#.*|^[ \t]*(?:export[ \t]+)?\w+=|["']/gm, ' ').split(/\s+/));
 	const flag = (name: string): string | undefined => flags[name] ?? (isRunning ? undefined : inFiles[name]);
 	const given = flag('pod-manifest-path') || config.text('staticPodPath');

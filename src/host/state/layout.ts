@@ -14,7 +14,7 @@ export interface Layout {
 /** What the reader of one layout finds. */
 export interface NodePart {
 	readonly setup: Partial<
-		Pick<HostState, 'nodeName' | 'runtime' | 'manifestFolder' | 'datastore' | 'sqlite' | 'rancher'>
+		Pick<HostState, 'nodeName' | 'runtime' | 'manifestFolder' | 'datastore' | 'sqlite' | 'rancher' | 'isOfClusterApi'>
 	>;
 	readonly components: readonly HostComponent[];
 	/** Those whose disks matter. */

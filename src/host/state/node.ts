@@ -25,6 +25,7 @@ export type NodeSetup = Pick<
 	| 'datastore'
 	| 'sqlite'
 	| 'rancher'
+	| 'isOfClusterApi'
 	| 'disks'
 >;
 

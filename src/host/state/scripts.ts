@@ -152,6 +152,7 @@ pki)
 	readable "$p" || exit 0
 	for d in "$p"/*; do [ ! -d "$d" ] || readable "$d"; done
 	ls -d "$p"/*.crt "$p"/*/*.crt "$p"/*-current.pem | grep -vE '/temporary-certs/|\.nochain\.crt$' | head -n 100 | put "$q" ;;
+resolved) readlink -f "$p" | put "$q" ;;
 certificate) certificate "$p" ;;
 pair)
 	c=${'$'}{p%%|*}; k=${'$'}{p#*|}

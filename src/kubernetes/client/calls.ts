@@ -20,7 +20,7 @@ export interface ApiCall {
 
 /** A permission to check in an access review. */
 export interface Review {
-	readonly verb: 'get' | 'list' | 'watch' | 'create';
+	readonly verb: 'get' | 'list' | 'watch' | 'create' | 'patch';
 	readonly resource: string;
 	readonly group?: string;
 	readonly subresource?: string;

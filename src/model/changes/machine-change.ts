@@ -59,6 +59,8 @@ const kubeadmSettings = v.object({
 	nodeName: text,
 	address: text,
 	port: number,
+	/** Missing for the default. */
+	certificatesDir: v.exactOptional(text),
 	/** `controlPlaneEndpoint`. */
 	endpoint: v.exactOptional(text),
 	serviceRange: v.exactOptional(text),
@@ -82,6 +84,8 @@ const credentialChange = v.object({
 	existing: texts,
 	backup: text,
 	settings: kubeadmSettings,
+	/** Only if the cluster's CA is external: the certificate of the other CA that signs this one. */
+	ownAuthority: v.exactOptional(text),
 });
 
 export type AuthorityChange = Infer<typeof authorityChange>;

@@ -189,6 +189,8 @@ const state = v.object({
 	/** `etcd`: a unit without a kubelet. `none`: nothing of Kubernetes or etcd was found. */
 	distribution: v.picklist(['kubeadm', 'k3s', 'rke2', 'talos', 'openshift', 'etcd', 'none']),
 	isRoot: flag,
+	/** It has the file that a bootstrap of Cluster API leaves until the next reboot. */
+	isOfClusterApi: v.exactOptional(v.literal(true)),
 	/** It is made from saved output, and lists only the components whose state that shows. */
 	isSaved: v.exactOptional(v.literal(true)),
 	/** The live view has left out the programs and files that a repair has outdated. */
@@ -241,6 +243,8 @@ const state = v.object({
 	timers: v.exactOptional(v.array(v.object({ planId: text, firesAt: moment }))),
 	/** The rules of iptables that have stopped all packets or those to a port, if no rule before them can accept any. */
 	blockingRules: v.exactOptional(texts),
+	/** kubeadm's `certificatesDir`, then other paths of the same folder. Missing if all flags have the default. */
+	certificateFolders: v.exactOptional(texts),
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),
 	etcdData: v.exactOptional(etcdFolder),

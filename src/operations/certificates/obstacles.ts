@@ -52,7 +52,7 @@ function obstacleOn(node: SurveyedNode): string | undefined {
 		return t('{0} was not found. Install it, or add it to the PATH of root.', tool);
 	}
 	if (clusterOf(node) === '') {
-		return t('/etc/kubernetes/pki/ca.crt cannot be read. Copy it from another node.');
+		return t('{0} cannot be read. Copy it from another node.', `${node.certificatesDir}/ca.crt`);
 	}
 	if (Math.abs(node.clockOffsetMs) > maxOffsetMs) {
 		const minutes = Math.round(Math.abs(node.clockOffsetMs) / 60_000);

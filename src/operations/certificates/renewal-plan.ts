@@ -98,7 +98,12 @@ function notesOn(planes: readonly SurveyedNode[]): string[] {
 /** Every step checks its host again, because a plan can be resumed later and elsewhere. */
 function stepOn(node: SurveyedNode, id: string, title: string, script: HostScript): Step {
 	const { name } = node.host;
-	const isSame = condition(node, sh(printIdentity), '', t('{0} is another host now, or has another CA.', name));
+	const isSame = condition(
+		node,
+		sh(printIdentity, node.certificatesDir),
+		'',
+		t('{0} is another host now, or has another CA.', name),
+	);
 	return {
 		id: `${id}-${name}`,
 		title,
@@ -122,19 +127,21 @@ function condition({ host }: SurveyedNode, script: HostScript, holds: string, fa
 function backUp(node: SurveyedNode, backup: string): Step {
 	const { name } = node.host;
 	return {
-		...stepOn(node, 'back-up', t('Back up the files of {0}', name), sh(scripts.backUp, backup)),
+		...stepOn(node, 'back-up', t('Back up the files of {0}', name), sh(scripts.backUp, backup, node.certificatesDir)),
 		leaves: condition(node, sh('[ -s "$1" ]', backup), t('The backup exists.'), t('{0} has no {1}.', name, backup)),
 	};
 }
 
 /** Without an API server, kubeadm uses its default settings. It takes the names from the old certificates. */
 function renew(node: SurveyedNode, backup: string): Step {
-	const script = sh('timeout 240 kubeadm certs renew all >/dev/null');
-	const restore = ['tar', '-C', '/', '--exclude=etc/kubernetes/manifests', '-xf', backup, 'etc/kubernetes'];
+	const { certificatesDir } = node;
+	const script = sh(`timeout 240 ${shellCommand(scripts.renewAll(certificatesDir))} >/dev/null`);
+	const more = certificatesDir.startsWith('/etc/kubernetes/') ? [] : [certificatesDir.slice(1)];
+	const restore = ['tar', '-C', '/', '--exclude=etc/kubernetes/manifests', '-xf', backup, 'etc/kubernetes', ...more];
 	const { name } = node.host;
 	const isBackedUp = condition(
 		node,
-		sh(scripts.isBackedUp, backup, '/'),
+		sh(scripts.isBackedUp, backup, '/', certificatesDir),
 		t('The backup on {0} has the present certificates.', name),
 		t('The backup on {0} could not undo the renewal, because this file has changed since:', name),
 	);
@@ -154,14 +161,17 @@ function renewKubelet(node: SurveyedNode, signer: SurveyedNode): Step {
 		t("The kubelet's client certificate is valid."),
 		t("The kubelet's client certificate has expired."),
 	);
-	const step = { ...stepOn(node, 'kubelet', title, sh(scripts.renewKubelet, nodeName)), postcheck: isValid };
+	const step = {
+		...stepOn(node, 'kubelet', title, sh(scripts.renewKubelet, nodeName, node.certificatesDir)),
+		postcheck: isValid,
+	};
 	if (isControlPlane(node)) {
 		return step;
 	}
 	// Steps do not pass data between hosts.
 	const command = [
 		overSsh(node.host, sh(scripts.requestForKubelet)),
-		overSsh(signer.host, sh(scripts.signForKubelet, nodeName)),
+		overSsh(signer.host, sh(scripts.signForKubelet, nodeName, signer.certificatesDir)),
 		overSsh(node.host, sh(scripts.installForKubelet)),
 	].join(' | ');
 	const instructions = [t('Run this command on this machine. No private key leaves its host.')];

@@ -1,3 +1,4 @@
+import { certificatesDirOf } from '../../host/analysis/certificates.ts';
 import type { HostFacts } from '../../host/host-facts.ts';
 import { readGraceSeconds } from '../../host/pod-restart.ts';
 import { kubeletCertificate } from '../../host/renewal-scripts.ts';
@@ -6,7 +7,7 @@ import { staticPodsOf } from '../../host/state/components.ts';
 import { detectLayout, distributionOf } from '../../host/state/layout.ts';
 import { filesIn, manifestFolder } from '../../host/static-pods.ts';
 import { hasExpired } from '../../model/certificate-age.ts';
-import type { HostCertificate, HostState } from '../../model/host.ts';
+import type { HostCertificate, HostComponent, HostState } from '../../model/host.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { defaultRancher, type Installation } from '../../procedures/installation.ts';
 import type { GuardCondition } from '../changes/hosts/node-action.ts';
@@ -32,6 +33,7 @@ interface Survey {
 	readonly installation?: Installation | undefined;
 	readonly role: 'control-plane' | 'no-manifest' | 'worker' | 'none';
 	readonly hasEtcd: boolean;
+	readonly certificatesDir: string;
 	readonly missingTools: readonly string[];
 	/** The CAs that the node uses, that of the cluster first. A missing file has no `certificate`. */
 	readonly authorities: readonly Pick<HostCertificate, 'path' | 'certificate' | 'pair' | 'fingerprint'>[];
@@ -51,14 +53,14 @@ interface Survey {
 	readonly graceSeconds: number;
 }
 
-const pki = '/etc/kubernetes/pki';
-
 export function readSurvey(
 	facts: HostFacts,
-	{ certificates, kubeconfigs }: Pick<HostState, 'certificates' | 'kubeconfigs'>,
+	credentials: Pick<HostState, 'certificateFolders' | 'certificates' | 'kubeconfigs'>,
 ): Survey {
+	const { certificates, kubeconfigs } = credentials;
+	const pki = certificatesDirOf(credentials);
 	const installation = findOtherInstallation(facts);
-	const role = installation ? 'none' : roleOf(facts);
+	const role = installation ? 'none' : roleOf(facts, pki);
 	const isPlane = role === 'control-plane';
 	const manifests = isPlane ? filesIn(facts, manifestFolder) : [];
 	const hasEtcd = manifests.some(({ subject }) => subject === `${manifestFolder}/etcd.yaml`);
@@ -72,6 +74,7 @@ export function readSurvey(
 		installation,
 		role,
 		hasEtcd,
+		certificatesDir: pki,
 		missingTools: tools.filter(name => facts.ask('tool', name) === undefined),
 		authorities: authorities
 			.map(name => `${pki}/${name}`)
@@ -87,11 +90,14 @@ export function readSurvey(
 	};
 }
 
+/** Empty if the manifest with the usual name is missing. */
+export function readStaticPod(facts: HostFacts, name: string): HostComponent[] {
+	const own = filesIn(facts, manifestFolder).filter(({ subject }) => subject === `${manifestFolder}/${name}.yaml`);
+	return staticPodsOf(facts, own, '', false);
+}
+
 function urlsOf(facts: HostFacts, server: string | undefined): string[] {
-	const [api, etcd] = ['kube-apiserver', 'etcd'].map(name => {
-		const own = filesIn(facts, manifestFolder).filter(({ subject }) => subject === `${manifestFolder}/${name}.yaml`);
-		return staticPodsOf(facts, own, '', false)[0]?.flags;
-	});
+	const [api, etcd] = ['kube-apiserver', 'etcd'].map(name => readStaticPod(facts, name)[0]?.flags);
 	const ofEtcd = [api?.['etcd-servers'], etcd?.['advertise-client-urls'], etcd?.['initial-advertise-peer-urls']];
 	return [facts.ask('api', 'own')?.trim(), server, ...ofEtcd].flatMap(list => list?.split(',') ?? []);
 }
@@ -106,7 +112,7 @@ function findOtherInstallation(facts: HostFacts): Installation | undefined {
 	return { ...usual, unit: layout.rancher?.unit?.name.replace(/\.service$/, '') ?? usual.unit };
 }
 
-function roleOf(facts: HostFacts): Survey['role'] {
+function roleOf(facts: HostFacts, pki: string): Survey['role'] {
 	const [isNode, hasManifest, hasCertificate] = [
 		'/etc/kubernetes/kubelet.conf',
 		`${manifestFolder}/kube-apiserver.yaml`,
@@ -134,8 +140,8 @@ export function needsKubeletRenewal(node: SurveyedNode): boolean {
 	return isUnusable(node, node.kubelet);
 }
 
-/** Prints the host name and the fingerprint of the cluster's CA, like `identityOf`. */
-export const printIdentity = `echo "$(uname -n) $(openssl x509 -in ${pki}/ca.crt -noout -fingerprint -sha256 | cut -d= -f2 | tr -d : | tr A-F a-f)"`;
+/** Prints the host name and the fingerprint of the cluster's CA, like `identityOf`. `$1`: `certificatesDir`. */
+export const printIdentity = `echo "$(uname -n) $(openssl x509 -in "$1/ca.crt" -noout -fingerprint -sha256 | cut -d= -f2 | tr -d : | tr A-F a-f)"`;
 
 export function identityOf(node: SurveyedNode): string {
 	return `${node.hostname} ${fingerprintOf(node)}`;

@@ -1,4 +1,5 @@
 import type { Run } from '../../app/diagnosis.ts';
+import { certificateAt, certificatesDirOf } from '../../host/analysis/certificates.ts';
 import { machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { knownMembers } from '../../model/members.ts';
 import type { PlanCluster } from '../plan.ts';
@@ -31,7 +32,6 @@ export function clusterOfRun(
 /** The start of the fingerprint of kubeadm's CA, by which a renewal of certificates names the cluster. */
 export function listAuthorities(machines: readonly Machine[]): string[] {
 	return machines
-		.flatMap(({ state }) => state.certificates)
-		.filter(({ path }) => path === '/etc/kubernetes/pki/ca.crt')
+		.flatMap(({ state }) => certificateAt(state, `${certificatesDirOf(state)}/ca.crt`) ?? [])
 		.flatMap(({ fingerprint }) => fingerprint?.replaceAll(':', '').toLowerCase().slice(0, 16) ?? []);
 }

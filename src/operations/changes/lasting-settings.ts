@@ -3,6 +3,7 @@ import { contains, parseAddress, parseSubnet } from '../../base/formats/ip.ts';
 import { t } from '../../base/localize.ts';
 import { compareVersions } from '../../base/version.ts';
 import { findingsOf } from '../../engine/report.ts';
+import { certificatesDirOf, resolveCertificatePath } from '../../host/analysis/certificates.ts';
 import { componentIn, type Machine } from '../../host/analysis/machine.ts';
 import { imageVersionOf } from '../../kubernetes/analysis/pods.ts';
 import type { HostComponent, HostProcess, RancherState } from '../../model/host.ts';
@@ -18,22 +19,22 @@ interface Lasting {
 	readonly component: string;
 	readonly flag: string;
 	readonly topic: Topic;
-	/** The file that kubeadm names. */
+	/** The file in `certificatesDir` that kubeadm names. */
 	readonly usual?: string;
 }
 
-const [api, manager, pki] = ['kube-apiserver', 'kube-controller-manager', '/etc/kubernetes/pki'];
+const [api, manager] = ['kube-apiserver', 'kube-controller-manager'];
 const lastingFlags: readonly Lasting[] = [
 	{ component: api, flag: 'etcd-prefix', topic: 'prefix' },
 	{ component: api, flag: 'encryption-provider-config', topic: 'encryption' },
 	{ component: api, flag: 'service-cluster-ip-range', topic: 'services' },
-	{ component: api, flag: 'service-account-key-file', topic: 'tokens', usual: `${pki}/sa.pub` },
-	{ component: api, flag: 'service-account-signing-key-file', topic: 'tokens', usual: `${pki}/sa.key` },
-	{ component: api, flag: 'client-ca-file', topic: 'ca', usual: `${pki}/ca.crt` },
-	{ component: manager, flag: 'service-account-private-key-file', topic: 'tokens', usual: `${pki}/sa.key` },
-	{ component: manager, flag: 'cluster-signing-cert-file', topic: 'ca', usual: `${pki}/ca.crt` },
-	{ component: manager, flag: 'cluster-signing-key-file', topic: 'ca', usual: `${pki}/ca.key` },
-	{ component: manager, flag: 'root-ca-file', topic: 'ca', usual: `${pki}/ca.crt` },
+	{ component: api, flag: 'service-account-key-file', topic: 'tokens', usual: 'sa.pub' },
+	{ component: api, flag: 'service-account-signing-key-file', topic: 'tokens', usual: 'sa.key' },
+	{ component: api, flag: 'client-ca-file', topic: 'ca', usual: 'ca.crt' },
+	{ component: manager, flag: 'service-account-private-key-file', topic: 'tokens', usual: 'sa.key' },
+	{ component: manager, flag: 'cluster-signing-cert-file', topic: 'ca', usual: 'ca.crt' },
+	{ component: manager, flag: 'cluster-signing-key-file', topic: 'ca', usual: 'ca.key' },
+	{ component: manager, flag: 'root-ca-file', topic: 'ca', usual: 'ca.crt' },
 ];
 
 /** Why the old files could not undo the edits. A return to the value that the cluster has used is no such change. */
@@ -95,9 +96,11 @@ function isReturn(lasting: Lasting, host: EditedHost, run: Run): boolean {
 		return false;
 	}
 	const hasUnreadable = findingsOf(run.report).some(({ check }) => check === 'kubernetes/objects-undecodable');
+	const { state } = host.machine;
 	const isRepair = oldValue !== '' || host.edits.some(({ before }) => hasValue(before, value));
 	return (
-		valueOf(lasting, now) === usual ||
+		(usual !== undefined &&
+			resolveCertificatePath(valueOf(lasting, now), state) === `${certificatesDirOf(state)}/${usual}`) ||
 		(isRepair && !isWorking(host.machine, component)) ||
 		(topic === 'encryption' && hasUnreadable)
 	);

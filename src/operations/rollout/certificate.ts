@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { canonicalHost, isNamed } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
-import { certificateOf, findKubeadmFile } from '../../host/changes/kubeadm-files.ts';
+import { certificateOf, findServingFile } from '../../host/changes/kubeadm-files.ts';
 import type { NodeInCluster } from '../../host/changes/kubeadm-settings.ts';
 import { remakeCredentials } from '../../host/changes/remake-credentials.ts';
 import type { CredentialChange } from '../../model/changes/machine-change.ts';
@@ -16,15 +16,13 @@ export interface NewCertificate {
 	readonly notes: readonly string[];
 }
 
-const servingCertificate = '/etc/kubernetes/pki/apiserver.crt';
-
 /**
  * The certificate of the API server on a node, with the SANs that it has and those of the wanted ClusterConfiguration. It loses
  * none, because nothing shows which ones clients use. Throws `ExpectedError` if kubeadm cannot sign it there.
  */
 export function planCertificate(node: NodeInCluster, old: Settings, wanted: Settings): NewCertificate {
 	const { name, state } = node.machine;
-	const file = findKubeadmFile(servingCertificate);
+	const file = findServingFile(state);
 	const present = (file && certificateOf(file, state)?.certificate?.names.map(canonicalHost)) ?? [];
 	const [before, after] = [listNames(old), listNames(wanted)];
 	const added = after.filter(each => !isNamed(each, present));
@@ -41,7 +39,7 @@ export function planCertificate(node: NodeInCluster, old: Settings, wanted: Sett
 		const reason = t(
 			"Quorum cannot issue a certificate for the API server on {0}. That needs {1}, the key of the cluster's CA, and a correct clock.",
 			name,
-			servingCertificate,
+			file?.paths[0] ?? '',
 		);
 		// A name that the node has only missed must not block all other changes.
 		if (added.every(each => before.includes(each))) {

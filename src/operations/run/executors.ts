@@ -17,6 +17,7 @@ import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { logExecutor } from './recover/log-executor.ts';
 import { configExecutor } from './kubernetes/config-executor.ts';
+import { servingExecutor } from './kubernetes/serving-executor.ts';
 import { snapshotHostExecutor } from './ssh/snapshot-executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
@@ -51,6 +52,7 @@ export async function openExecutors(
 		),
 		object: objectExecutor(hosts, hostSecrets),
 		config: configExecutor(hosts, hostSecrets, folder),
+		'serving-certificate': servingExecutor(hosts, hostSecrets),
 		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),
 	};
 }

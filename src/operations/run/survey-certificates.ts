@@ -5,7 +5,7 @@ import { askHost, forPlan } from '../../host/node/ask-host.ts';
 import { credentialsOf } from '../../host/node/read-credentials.ts';
 import { openRootShell, type HostShell } from '../../host/node/shell.ts';
 import type { HostSecrets, SshHost } from '../../net/ssh/ssh-host.ts';
-import { readSurvey, type SurveyedNode } from '../certificates/survey.ts';
+import { readStaticPod, readSurvey, type SurveyedNode } from '../certificates/survey.ts';
 import { guardKubelets } from './guard/guard-kubelets.ts';
 import { guardTimeoutMs } from './guard/read-cluster.ts';
 
@@ -37,6 +37,6 @@ export function surveyNode(host: SshHost, shell: HostShell): Promise<SurveyedNod
 	return askHost(shell, forPlan, (facts, clock) => ({
 		host,
 		...clock,
-		...readSurvey(facts, credentialsOf(facts, [])),
+		...readSurvey(facts, credentialsOf(facts, readStaticPod(facts, 'kube-apiserver'))),
 	}));
 }

@@ -42,7 +42,10 @@ export async function bootNodes(machines: Machines, size: number, { withOlder = 
 }
 
 /** Runs kubeadm on each node. `isPlain`: without an audit log. */
-export async function installCluster(nodes: Nodes, { isPlain = false } = {}): Promise<Cluster> {
+export async function installCluster(
+	nodes: Nodes,
+	{ isPlain = false, certificatesDir = '/etc/kubernetes/pki' } = {},
+): Promise<Cluster> {
 	const { machines, hosts, controlPlanes, installed } = nodes;
 	const { dir } = machines;
 	const size = controlPlanes.length;
@@ -55,7 +58,7 @@ export async function installCluster(nodes: Nodes, { isPlain = false } = {}): Pr
 		machines.launch(process.execPath, balancer, workstationAddress, ...addresses);
 	}
 	const key = randomBytes(32).toString('hex');
-	const choices = { isPlain, ...(size > 1 && { endpoint }) };
+	const choices = { isPlain, certificatesDir, ...(size > 1 && { endpoint }) };
 	await first.run('cat >/root/kubeadm.yaml', writeKubeadmFile(first, installed, key, choices));
 	if (isPlain) await Promise.all(hosts.map(host => host.run('rm -r /etc/kubernetes/audit')));
 	const ignored = '--ignore-preflight-errors=SystemVerification,NumCPU,Mem,Swap,ImagePull';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { shellCommand } from '../../../src/base/shell/shell-command.ts';
 import { machinesOf } from '../../../src/host/analysis/machine.ts';
-import { kubeadmFiles } from '../../../src/host/changes/kubeadm-files.ts';
+import { listKubeadmFiles } from '../../../src/host/changes/kubeadm-files.ts';
 import { workOf } from '../../../src/host/changes/machine-work.ts';
 import { remakeCredentials } from '../../../src/host/changes/remake-credentials.ts';
 import { cureWith } from '../../support/machine-cures.ts';
@@ -42,7 +42,7 @@ describe('The change of a cause on a node of kubeadm', function () {
 		const authorities = `cd ${folder}/pki; sha256sum *ca.* etcd/ca.* sa.*`;
 		const sums = await host.run(authorities);
 		await host.run(`cp -a ${folder} /var/lib/kubelet/pki /root`);
-		for (const file of kubeadmFiles) {
+		for (const file of listKubeadmFiles(machine.state)) {
 			const [path] = file.paths;
 			const embedded = `sed -n 's/.*client-certificate-data: //p' ${path} | base64 -d`;
 			const ofKubeconfig = file.user === 'kubelet' ? 'cat /var/lib/kubelet/pki/kubelet-client-current.pem' : embedded;

@@ -84,7 +84,11 @@ export function writeKubeadmFile(
 	first: Host,
 	versions: Versions,
 	certificateKey: string,
-	{ endpoint, isPlain }: { readonly endpoint?: string; readonly isPlain: boolean },
+	{
+		endpoint,
+		isPlain,
+		certificatesDir,
+	}: { readonly endpoint?: string; readonly isPlain: boolean; readonly certificatesDir?: string },
 ): string {
 	const apiVersion = 'kubeadm.k8s.io/v1beta4';
 	const mount = (name: string, path: string) => ({
@@ -107,6 +111,7 @@ export function writeKubeadmFile(
 			kind: 'ClusterConfiguration',
 			kubernetesVersion: `v${versions.version}`,
 			controlPlaneEndpoint: endpoint,
+			certificatesDir,
 			networking: { podSubnet: '10.244.0.0/16' },
 			dns: { imageTag: `v${versions.dnsVersion}` },
 			etcd: { local: { imageTag: `${versions.etcd.version}-0` } },

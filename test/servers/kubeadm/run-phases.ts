@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 
-const withAddress = 'ip link set lo up && ip address add 192.0.2.9/24 dev lo && exec "$@"';
+export const withAddress = 'ip link set lo up && ip address add 192.0.2.9/24 dev lo && exec "$@"';
 
 /**
  * Runs phases of `kubeadm init` with `root` as the root of the file system, and without a network. Rejects with the

@@ -12,7 +12,7 @@ const imports = globSync('src/**/*.ts').flatMap(file =>
 
 /** Only these files can change a cluster, and only the executors import them. */
 const changing =
-	/^src\/operations\/run\/(etcd|ssh|kubernetes|pods)\/(change-keys|changing-calls|client-node|config-executor|executor|member-lock|node-executor|object-executor|reapply|restore-object|snapshot|snapshot-executor|ssh-executor|step-guard)\.ts$/;
+	/^src\/operations\/run\/(etcd|ssh|kubernetes|pods)\/(change-keys|changing-calls|client-node|config-executor|executor|member-lock|node-executor|object-executor|reapply|restore-object|serving-executor|snapshot|snapshot-executor|ssh-executor|step-guard)\.ts$/;
 const executors = 'src/operations/run/executors.ts';
 
 describe('The plan runner', () => {

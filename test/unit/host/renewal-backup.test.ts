@@ -14,7 +14,9 @@ describe('The backup before a renewal', () => {
 		writeFileSync(join(folder, 'ca.crt'), 'old');
 		execFileSync('tar', ['-C', root, '-chf', archive, 'etc/kubernetes/ssl', 'etc/kubernetes/pki']);
 		const compare = (): unknown[] => {
-			const { status, stdout } = spawnSync('sh', ['-c', isBackedUp, 'sh', archive, root], { encoding: 'utf8' });
+			const { status, stdout } = spawnSync('sh', ['-c', isBackedUp, 'sh', archive, root, '/etc/kubernetes/pki'], {
+				encoding: 'utf8',
+			});
 			return [status, stdout];
 		};
 		assert.deepEqual(compare(), [0, '']);

@@ -1,18 +1,23 @@
 import { isMasked } from '../../../base/masks.ts';
 import type { RenderedComponent } from '../../../config/kubeadm/rendered.ts';
 import { kubeletDefaults } from '../../../config/upgrade/kubelet-settings.ts';
+import type { HostState } from '../../../model/host.ts';
+import { certificatesDirOf } from '../../analysis/certificates.ts';
+import { hasKubesprayFlags, kubesprayPaths } from '../../analysis/kubespray.ts';
 import { componentIn } from '../../analysis/machine.ts';
 import { findMainAddress, type KnownValue, type Subject } from './subject.ts';
 
-/** Source: `componentconfigs/kubelet.go` of kubeadm, and the drop-in of its packages. */
-const ofKubelet: readonly (readonly [string, string])[] = [
-	...kubeletDefaults,
-	['apiVersion', 'kubelet.config.k8s.io/v1beta1'],
-	['kind', 'KubeletConfiguration'],
-	['authentication.x509.clientCAFile', '/etc/kubernetes/pki/ca.crt'],
-	['--kubeconfig', '/etc/kubernetes/kubelet.conf'],
-	['--config', '/var/lib/kubelet/config.yaml'],
-];
+/** Source: `componentconfigs/kubelet.go` of kubeadm, and the drop-in of its packages. Kubespray does not use kubeadm's file. */
+function listKubeletValues(state: HostState): (readonly [string, string])[] {
+	return [
+		...kubeletDefaults,
+		['apiVersion', 'kubelet.config.k8s.io/v1beta1'],
+		['kind', 'KubeletConfiguration'],
+		['authentication.x509.clientCAFile', `${certificatesDirOf(state)}/ca.crt`],
+		['--kubeconfig', '/etc/kubernetes/kubelet.conf'],
+		['--config', hasKubesprayFlags(state) ? kubesprayPaths.kubeletConfig : '/var/lib/kubelet/config.yaml'],
+	];
+}
 
 /** What kubeadm writes into the files of the component on this host. */
 export function listKubeadmValues(subject: Subject): KnownValue[] {
@@ -22,7 +27,7 @@ export function listKubeadmValues(subject: Subject): KnownValue[] {
 		return [];
 	}
 	const pod = one.supervisor === 'static-pod' ? subject.findKubeadmPod(machine, one.component) : undefined;
-	const pairs = one.component === 'kubelet' ? ofKubelet : pod ? listPodValues(pod) : [];
+	const pairs = one.component === 'kubelet' ? listKubeletValues(state) : pod ? listPodValues(pod) : [];
 	const hasOwnEtcd = componentIn(state, 'etcd') !== undefined;
 	return pairs.flatMap(([key, written]) => {
 		const value = written

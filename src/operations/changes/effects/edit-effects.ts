@@ -5,7 +5,7 @@ import { warnOfWiderListeners } from '../../../host/changes/propose/wider-listen
 import { nodeNameOf } from '../../../model/rancher.ts';
 import type { EditedHost } from '../edited-host.ts';
 import { describeFinding, isOfSecurity, type LintedEdit } from '../lint-edit.ts';
-import { listEditedSettings, reverse, type EditedSettings } from './edited-settings.ts';
+import { listEditedSettings, reverse, type EditedSettings, type SettingValues } from './edited-settings.ts';
 import { listLosses } from './losses.ts';
 import { describeNextUpgrade } from './next-upgrade.ts';
 import { findNodeLoad, findRoomObstacle, offersLess } from './pod-room.ts';
@@ -49,8 +49,17 @@ export function judgeEdits(host: EditedHost, linted: readonly LintedEdit[], run:
 			losses: [...undone.flatMap(listLosses), ...describeUncountedPods(undone)],
 		},
 		notes: linted.flatMap(({ notes }) => notes),
-		upgradeNotes: all.flatMap(settings => describeNextUpgrade(settings, host.machine, facts)),
+		upgradeNotes: [...all.flatMap(describeServingRequest), ...describeNextUpgrade(all, host, facts)],
 	};
+}
+
+/** A rollout approves the request itself. */
+function describeServingRequest({ before, after }: EditedSettings): string[] {
+	const asks = (values: SettingValues): boolean =>
+		(values.get('--rotate-server-certificates') ?? values.get('serverTLSBootstrap')) === 'true';
+	return asks(after) && !asks(before)
+		? [t("kubectl logs and exec fail for this node until the kubelet's request for a certificate is approved.")]
+		: [];
 }
 
 function describeUncountedPods(all: readonly EditedSettings[]): string[] {

@@ -2,7 +2,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { parseExactJson } from '../../../base/formats/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError, type ApiClient } from '../../../kubernetes/client/api-client.ts';
-import type { ApiCall } from '../../../kubernetes/client/calls.ts';
+import type { ApiCall, Review } from '../../../kubernetes/client/calls.ts';
 import { isAllowed } from '../../../kubernetes/client/reviews.ts';
 import {
 	fieldOf,
@@ -12,6 +12,7 @@ import {
 	type KubeObject,
 	type ObjectReference,
 } from '../../../model/kubernetes.ts';
+import { PermissionError } from '../../../model/permission.ts';
 
 export type Kind = Pick<ObjectReference, 'apiVersion' | 'kind'>;
 
@@ -36,6 +37,21 @@ export class LiveObjects {
 		// An API server returns an object.
 		return (collection && (await this.#get(`${collection}/${encodeURIComponent(reference.name)}`))) as
 			KubeObject | undefined;
+	}
+
+	/** Those of a kind without namespaces. */
+	async list(kind: Kind, fieldSelector: string): Promise<KubeObject[]> {
+		const list = await this.#get(`${await this.#demandCollection(kind)}?${new URLSearchParams({ fieldSelector })}`);
+		// An API server returns objects.
+		return [...itemsOf(list, 'items')] as KubeObject[];
+	}
+
+	/** Throws `PermissionError` unless the user has this permission for a subresource. */
+	async demand(review: Review & { readonly subresource: string }): Promise<void> {
+		if (!(await isAllowed(this.#client, review, this.#signal))) {
+			const { verb, group = '', resource, subresource } = review;
+			throw new PermissionError({ verbs: [verb], group, resource: `${resource}/${subresource}` });
+		}
 	}
 
 	/** Sends the JSON of an object through validation and admission, without storing it. Throws `ApiError` if it is rejected. */
@@ -73,7 +89,7 @@ export class LiveObjects {
 		return parseExactJson(text) as KubeObject;
 	}
 
-	async #demandCollection(reference: ObjectReference): Promise<string> {
+	async #demandCollection(reference: Kind & Pick<ObjectReference, 'namespace'>): Promise<string> {
 		const collection = await this.#findCollection(reference, reference.namespace);
 		if (collection === undefined) {
 			throw notServed(reference);

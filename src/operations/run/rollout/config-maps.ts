@@ -51,6 +51,7 @@ export async function prepareConfigMaps(
 	stored: StoredConfigs,
 	next: Configuration,
 	context: ChangeContext,
+	hasInstaller: boolean,
 ): Promise<PreparedChanges | undefined> {
 	const updates = (['cluster', 'kubelet'] as const)
 		.map(part => ({ config: stored[part], text: next[part] }))
@@ -62,7 +63,7 @@ export async function prepareConfigMaps(
 		for (const { config, text } of updates) {
 			await tryChange(patchOfConfig(config, config.text, text), live);
 		}
-		const planned = updates.map(({ config, text }) => planUpdate(config, text, route));
+		const planned = updates.map(({ config, text }) => planUpdate(config, text, route, hasInstaller));
 		return {
 			trials: [{ steps: planned.map(({ step }) => step), keep: [] }],
 			hosts,
@@ -86,6 +87,7 @@ function planUpdate(
 	{ text: before, ...config }: StoredConfig,
 	after: string,
 	route: ApiRoute,
+	hasInstaller: boolean,
 ): { readonly step: Step; readonly diff: FileDiff; readonly salt: string } {
 	const { name } = config;
 	const file = fileOfConfig(name);
@@ -96,7 +98,9 @@ function planUpdate(
 	const command = printCalls([onObject('edit', referenceOfConfig(name))], route);
 	const step: Step = {
 		id: `update-${name}`,
-		title: t('Update the ConfigMap {0}, so that upgrades and new nodes keep the change', name),
+		title: hasInstaller
+			? t('Update the ConfigMap {0}', name)
+			: t('Update the ConfigMap {0}, so that upgrades and new nodes keep the change', name),
 		action,
 		command,
 		putBack: {

@@ -11,6 +11,7 @@ import type { ChangeContext, ChangeTarget } from '../../changes/request.ts';
 import { planId } from '../../maintenance/parts.ts';
 import { lintRollout, readKubeadmFile, type KubeadmFile } from '../../rollout/kubeadm-file.ts';
 import { listHandFlags, listNotes, listWarnings } from '../../rollout/notes.ts';
+import { describeOverwrites } from '../../rollout/overwrites.ts';
 import type { Rollout, RolloutRequest } from '../../rollout/request.ts';
 import { demandNodes, isControlPlane, listKubeadmNodes, refuseManaged } from '../../rollout/rollout-nodes.ts';
 import { readSettings } from '../../rollout/settings.ts';
@@ -22,6 +23,7 @@ import { prepareConfigMaps, readConfigMaps } from './config-maps.ts';
 import { Beside } from './copy-files.ts';
 import { mergeNode } from './merge-node.ts';
 import { Kubeadm } from './render.ts';
+import { addApprovals } from './serving-steps.ts';
 import { findInterrupted } from './unconfirmed.ts';
 
 /** The plan that makes a kubeadm cluster run with a file. Changes nothing. Throws `ExpectedError` with the reason for a refusal. */
@@ -70,15 +72,22 @@ async function planNew(
 	const files = nodes.flatMap(node => node.files);
 	const notes = [...new Set([...file.notes, ...listNotes(files), ...nodes.flatMap(node => node.notes)])];
 	const changed = nodes.filter(({ stages }) => stages.length > 0);
-	const ofConfigMaps = await prepareConfigMaps(stored, compared.next, context);
-	const prepared = [
-		...(changed.length > 0 ? [await prepareStages(changed, context).catch(inTermsOfFile)] : []),
-		...(ofConfigMaps ? [ofConfigMaps] : []),
-	];
+	const overwrites = describeOverwrites(
+		files,
+		present,
+		compared.next,
+		logins.map(({ machine }) => machine),
+		context.run,
+	);
+	const ofConfigMaps = await prepareConfigMaps(stored, compared.next, context, overwrites !== undefined);
+	const staged = changed.length > 0 ? await prepareStages(changed, context).catch(inTermsOfFile) : undefined;
+	const prepared = [staged && (await addApprovals(staged, files, context)), ofConfigMaps].filter(
+		each => each !== undefined,
+	);
 	// The manifests of the nodes have most of these findings too, in words that can differ.
 	const ofNodes = prepared.flatMap(each => each.warnings ?? []);
 	const onlyOfFile = findings.filter(finding => !ofNodes.some(warning => warning.startsWith(finding.title)));
-	const warnings = [...onlyOfFile.map(describeFinding), ...listWarnings(files)];
+	const warnings = [...onlyOfFile.map(describeFinding), ...listWarnings(files), ...(overwrites ?? [])];
 	const lowersSecurity = findings.some(isOfSecurity) || prepared.some(each => each.lowersSecurity);
 	const title = t('Roll out {0}', name.replace(/^.*[/\\]/, ''));
 	const plan =

@@ -2,7 +2,9 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { withoutSecretsIn } from '../../../base/secrets.ts';
 import { minorOf, parseVersion } from '../../../base/version.ts';
+import { usualCertificatesDir } from '../../../host/analysis/certificates.ts';
 import { componentIn } from '../../../host/analysis/machine.ts';
+import { hasExternalAuthority } from '../../../host/changes/kubeadm-files.ts';
 import { yamlObjectOf } from '../../../host/etcd-setup.ts';
 import { HostFacts, putFunction } from '../../../host/host-facts.ts';
 import { runScript } from '../../../host/node/ask-host.ts';
@@ -13,7 +15,10 @@ import { sh } from '../../recovery/host-script.ts';
 import { kindOf, splitDocuments } from '../../rollout/kubeadm-file.ts';
 import type { NodeLogin } from '../changes/node-login.ts';
 
-/** In a dry run, kubeadm writes only to the folder in this variable. The configuration can have secrets, so it is no argument. */
+/**
+ * In a dry run, kubeadm writes only to the folder in this variable; before 1.32, to a new one below it. The configuration can have
+ * secrets, so it is no argument.
+ */
 const script = `${putFunction}
 dir=$(mktemp -d) || exit
 trap 'rm -rf "$dir"' EXIT
@@ -25,7 +30,13 @@ for phase; do
 	if [ "$phase" = migrate ]; then kubeadm config migrate --old-config "$config" --new-config "$dir/out/migrated.yaml"
 	else kubeadm init phase $phase --dry-run --config "$config"; fi >/dev/null </dev/null || exit
 done
-for file in "$dir"/out/*.yaml; do put "file \${file##*/}" <"$file"; done`;
+for file in "$dir"/out/*.yaml "$dir"/out/tmp/*/*.yaml; do [ ! -f "$file" ] || put "file \${file##*/}" <"$file"; done`;
+
+/** A `certificatesDir` that no node has. If kubeadm sees an external CA, it demands files that only the first node ever had. */
+const noCertificates = '/nonexistent/quorum-certificates';
+
+/** Texts by file name. */
+type Files = ReadonlyMap<string, string>;
 
 /** Runs the kubeadm of a control plane node in a scratch folder. Changes nothing else. Its methods throw `ExpectedError`. */
 export class Kubeadm {
@@ -61,24 +72,38 @@ export class Kubeadm {
 
 	/** By component. */
 	async writeManifests(cluster: string, source: string): Promise<ReadonlyMap<string, string>> {
-		const written = await this.#run(['control-plane all', 'etcd local'], [cluster], source);
+		const written = await this.#render(['control-plane all', 'etcd local'], cluster, [], source);
 		this.#demand(written, 'kube-apiserver.yaml');
-		return new Map(written.all('file').map(({ subject, text }) => [subject.replace(/\.yaml$/, ''), text]));
+		return new Map([...written].map(([name, text]) => [name.replace(/\.yaml$/, ''), text]));
 	}
 
 	async writeKubeletFile(cluster: string, kubelet: string, source: string): Promise<string> {
-		return this.#demand(await this.#run(['kubelet-start'], [cluster, kubelet], source), 'config.yaml');
+		return this.#demand(await this.#render(['kubelet-start'], cluster, [kubelet], source), 'config.yaml');
 	}
 
-	#demand(written: HostFacts, name: string): string {
-		const text = written.get('file', name);
+	/** Runs phases of `kubeadm init` without the certificates of the node, and returns what they would write with them. */
+	async #render(phases: readonly string[], cluster: string, others: readonly string[], source: string): Promise<Files> {
+		const fields = yamlObjectOf(cluster);
+		const folder = String(fields?.['certificatesDir'] ?? usualCertificatesDir).replace(/\/$/, '');
+		const own = JSON.stringify({ ...fields, certificatesDir: noCertificates });
+		const written = await this.#run(phases, [own, ...others], source);
+		const isExternal = hasExternalAuthority(this.#login.machine.state);
+		// Without the key of the CA, kubeadm leaves these flags empty.
+		const signing = new RegExp(`(--cluster-signing-(?:cert|key)-file=)${noCertificates}/ca\\.\\w+`, 'g');
+		const restore = (text: string): string =>
+			(isExternal ? text.replace(signing, '$1') : text).replaceAll(noCertificates, () => folder);
+		return new Map([...written].map(([name, text]) => [name, restore(text)]));
+	}
+
+	#demand(written: Files, name: string): string {
+		const text = written.get(name);
 		if (!text) {
 			throw new ExpectedError(t('kubeadm on {0} did not write {1}.', this.#login.machine.name, name));
 		}
 		return text;
 	}
 
-	async #run(phases: readonly string[], documents: readonly string[], source: string): Promise<HostFacts> {
+	async #run(phases: readonly string[], documents: readonly string[], source: string): Promise<Files> {
 		const { shell, machine } = this.#login;
 		const config = [this.#describeNode(documents[0]), ...documents].join('\n---\n');
 		const stdin = `${Buffer.from(config).toString('base64')}\n`;
@@ -90,7 +115,7 @@ export class Kubeadm {
 			const subject = source || t("the cluster's configuration");
 			throw new ExpectedError(t('kubeadm on {0} does not accept {1}: {2}', machine.name, subject, reason));
 		}
-		return new HostFacts(ran.stdout);
+		return new Map(new HostFacts(ran.stdout).all('file').map(({ subject, text }) => [subject, text]));
 	}
 
 	/** Without these, kubeadm would look for the default route and the runtime, and fail if there are none or several. */

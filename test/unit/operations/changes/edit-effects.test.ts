@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { judgeEdits } from '../../../../src/operations/changes/effects/edit-effects.ts';
+import { describeInstaller } from '../../../../src/operations/changes/effects/next-upgrade.ts';
 import { TokensRejected } from '../../../../src/operations/changes/effects/token-settings.ts';
 import { findLastingChange } from '../../../../src/operations/changes/lasting-settings.ts';
 import { lintEdit } from '../../../../src/operations/changes/lint-edit.ts';
@@ -30,8 +31,12 @@ describe('The effects of an edit', () => {
 		text =>
 			`${text}\n${lines}\n`;
 
-	/** `prepare` rewrites the file before the edit. */
-	function edit(name: string, rewrite: Rewrite, { prepare = same, isDown = false, more = {} } = {}) {
+	/** `prepare` rewrites the file before the edit, and `adapt` changes the host. */
+	function edit(
+		name: string,
+		rewrite: Rewrite,
+		{ prepare = same, isDown = false, more = {}, adapt = _state => {} } = {},
+	) {
 		const path = name === 'kubelet' ? '/var/lib/kubelet/config.yaml' : `/etc/kubernetes/manifests/${name}.yaml`;
 		const stateWith = (text: string) => {
 			const state = structuredClone(recorded.state);
@@ -42,6 +47,7 @@ describe('The effects of an edit', () => {
 				one.flags = flagValues(name, pod?.spec.containers[0].command.slice(1) ?? []);
 				one.process.flags = one.flags;
 			}
+			adapt(state);
 			if (isDown) delete one.process;
 			return state;
 		};
@@ -254,6 +260,57 @@ describe('The effects of an edit', () => {
 			assert.match(notesOfFix(configured({ 'scheduler.extraArgs.leader-elect': 'ture' })), /--leader-elect/);
 			assert.equal(notesOfFix(configured({})), '');
 			assert.match(notesOfFix({ kubeadmConfig: undefined }), /kubeadm-config/);
+		});
+
+		describe('with an installer', () => {
+			const kubespray = state => {
+				state.files.push({ path: '/etc/kubernetes/kubelet.env', use: 'kubelet-flags', text: '' });
+				state.certificateFolders = ['/etc/kubernetes/ssl'];
+			};
+			const notesOf = (name: string, rewrite: Rewrite, options: object) =>
+				edit(name, rewrite, { more: configured({}), ...options }).upgradeNotes.join();
+
+			it('names the variable of Kubespray, and not the ConfigMap', () => {
+				for (const [name, flag, variable] of [
+					[api, '--audit-log-maxage=9', 'kubernetes_audit.*audit_log_maxage'],
+					[api, '--max-requests-inflight=900', 'kube_kubeadm_apiserver_extra_args'],
+					['etcd', '--quota-backend-bytes=4294967296', 'etcd_quota_backend_bytes'],
+				]) {
+					const notes = notesOf(name, add(flag), { adapt: kubespray });
+					assert.match(notes, new RegExp(`manifests/${name}\\.yaml.*${variable}`));
+					assert.doesNotMatch(notes, /kubeadm-config/);
+				}
+			});
+
+			it('does not take one of its paths for Kubespray', () => {
+				const adapt = state => (state.certificateFolders = ['/etc/kubernetes/ssl']);
+				assert.match(notesOf(api, add('--v=3'), { adapt }), /^(?!.*Kubespray).*kubeadm-config/);
+			});
+
+			it('takes a host with only etcd for one of Kubespray only beside such a node', () => {
+				const host = { state: { distribution: 'etcd', components: [], files: [{ path: '/etc/etcd.env' }] } };
+				const node = structuredClone(recorded);
+				const changed = [{ component: 'etcd', path: '/etc/etcd.env', keys: ['--max-txn-ops'] }];
+				assert.equal(describeInstaller(changed, host, { hosts: [host, node] }), undefined);
+				kubespray(node.state);
+				assert.match(describeInstaller(changed, host, { hosts: [host, node] }).join(), /etcd_extra_vars/);
+			});
+
+			it('names the object of Cluster API, or its kind while the API server is down', () => {
+				const own = {
+					machine: 'm',
+					'owner-kind': 'KubeadmControlPlane',
+					'owner-name': 'cp',
+					'cluster-namespace': 'shop',
+				};
+				const annotations = Object.fromEntries(
+					Object.entries(own).map(([key, value]) => [`cluster.x-k8s.io/${key}`, value]),
+				);
+				const nodes = { objects: [{ metadata: { name: 'cp-1', annotations } }] };
+				assert.match(notesOf(api, add('--v=3'), { more: { nodes } }), /KubeadmControlPlane shop\/cp/);
+				const adapt = state => (state.isOfClusterApi = true);
+				assert.match(notesOf(api, add('--v=3'), { adapt, more: { nodes: undefined } }), /KubeadmControlPlane/);
+			});
 		});
 
 		it('names a setting that only the node has', () => {
