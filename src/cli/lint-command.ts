@@ -121,7 +121,9 @@ async function renderFromTerminal(paths: readonly string[], flags: LintFlags): P
 	}
 	const { renderFile } = await import('../config/lint/render-file.ts');
 	const { files, skipped } = await readFiles(paths, flags.exclude);
-	const patches = files.filter(({ path }) => files.length > 1 && mayBePatch(path));
+	const patches = files.filter(
+		({ path, text }) => files.length > 1 && mayBePatch(path) && !text.includes('kubeadm.k8s.io/'),
+	);
 	const [file, ...others] = files.filter(each => !patches.includes(each));
 	if (!file || others.length + skipped.length > 0) {
 		throw new ExpectedError((!file && skipped[0]) || t('--render needs exactly one kubeadm file.'));

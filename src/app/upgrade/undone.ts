@@ -3,21 +3,21 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { rootOf } from '../../config/analysis/config-tree.ts';
 import { readWithPatches, type Configuration } from '../../config/kubeadm/configuration.ts';
-import type { StaticPod } from '../../config/kubeadm/static-pods.ts';
 import { lintParsed } from '../../config/lint/lint.ts';
 import { locationOf } from '../../config/parse/location.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
-import { applyPatches, buildPatchedPods } from '../../config/patches/apply-patches.ts';
+import { applyPatches, buildPatchedPods, findPatched } from '../../config/patches/apply-patches.ts';
 import { findPatchDirectory, readPatchDirectory } from '../../config/patches/find-patches.ts';
 import { listPatchSets } from '../../config/patches/patch-sets.ts';
 import { findContainerChanges } from '../../config/upgrade/container-changes.ts';
-import { keepSettingsFix, listCommon } from '../../config/upgrade/keep-settings.ts';
+import { describeKeeping, keepSettingsFix, listCommon } from '../../config/upgrade/keep-settings.ts';
 import { readKubeletFields } from '../../config/upgrade/kubelet-settings.ts';
+import { describeLoss } from '../../config/upgrade/lost-settings.ts';
 import { findNearestClusters, isWrittenByKubeadm } from '../../config/upgrade/own-configuration.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { componentIn, machinesOf } from '../../host/analysis/machine.ts';
-import { componentOf } from '../../kubernetes/analysis/pods.ts';
-import { findPodLosses } from '../../kubernetes/analysis/upgrade/node-settings.ts';
+import { componentOf, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { findPodLosses, type PodLosses } from '../../kubernetes/analysis/upgrade/node-settings.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
@@ -48,16 +48,27 @@ export function* checkUndone(upgrade: Upgrade): Generator<UpgradeResult> {
 function* checkContainers(upgrade: Upgrade): Generator<UpgradeResult> {
 	const files = upgrade.diagnosis ? upgrade.clusterFiles : upgrade.files;
 	const documents = files.flatMap(({ configs }) => configs);
+	const ofUser = (upgrade.diagnosis ? listPatched(upgrade) : []).filter(each =>
+		applyPatches(each).every(({ result }) => result),
+	);
 	const said = new Set<string>();
 	for (const manifest of documents.filter(
 		each => each.kind === 'static-pod' && !each.doubts && isWrittenByKubeadm(each),
 	)) {
-		const pods = findNearestClusters(manifest, documents).flatMap(cluster => listPods(cluster, documents));
+		const configurations = findNearestClusters(manifest, documents).map(cluster => readCluster(cluster, documents));
 		const file = files.find(({ configs }) => configs.includes(manifest));
-		if (pods.length === 0 && upgrade.facts.kubeadmConfig?.config) {
+		if (configurations.length === 0 && upgrade.facts.kubeadmConfig?.config) {
 			yield t('Variables, resources and probes of the manifests: this needs the text of the ClusterConfiguration.');
 		}
-		for (const { site, message, remedy } of findContainerChanges(rootOf(manifest), pods)) {
+		const withPatches = ofUser.map(({ patchFiles }) =>
+			findContainerChanges(
+				rootOf(manifest),
+				configurations.map(each => ({ ...each, patchFiles })),
+			),
+		);
+		for (const { site, message, ...change } of findContainerChanges(rootOf(manifest), configurations)) {
+			const isKept = withPatches.some(left => !left.some(each => each.site.node === site.node));
+			const remedy = isKept ? t('Give --patches to the upgrade of each node.') : change.remedy;
 			const range = file?.documents.find(({ id }) => id === manifest.id)?.find(site.path, 'key');
 			const location = file && range && locationOf({ path: file.source.path, ...range }, { files });
 			if (!said.has(message)) {
@@ -92,25 +103,30 @@ function* checkFiles(files: readonly ParsedFile[], { settings, diagnosis }: Upgr
 		remedy: t('Make sure that they have the same settings.'),
 	};
 	for (const { name } of [...clusters]
-		.flatMap(cluster => listPods(cluster, documents))
+		.flatMap(cluster => buildPatchedPods(readCluster(cluster, documents)))
 		.filter(({ isOpen }) => isOpen)) {
 		yield t('Manual changes of {0}: its configuration has a part that is not known.', name);
 	}
 	yield describeRest();
 }
 
-function listPods(cluster: ConfigDocument, documents: readonly ConfigDocument[]): readonly StaticPod[] {
-	return buildPatchedPods(
-		readWithPatches(
-			documents.filter(({ bundle }) => bundle === cluster.bundle),
-			{},
-			documents,
-		),
+function readCluster(cluster: ConfigDocument, documents: readonly ConfigDocument[]): Configuration {
+	return readWithPatches(
+		documents.filter(({ bundle }) => bundle === cluster.bundle),
+		{},
+		documents,
 	);
 }
 
+/** One for each folder of patches among the user's files. */
+function listPatched({ files }: Upgrade): Configuration[] {
+	const documents = files.flatMap(({ configs }) => configs);
+	return listPatchSets(documents, {}).map(({ configuration }) => configuration);
+}
+
 /** Whether one of the user's patches sets the same value. The cluster has no record of them. */
-function isPatched({ data = {} }: Finding, { files, clusterFiles, facts }: Upgrade): boolean {
+function isPatched({ data = {} }: Pick<Finding, 'data'>, upgrade: Upgrade): boolean {
+	const { clusterFiles, facts } = upgrade;
 	const config = facts.kubeadmConfig?.config;
 	const kubelets = clusterFiles
 		.flatMap(({ configs }) => configs)
@@ -119,8 +135,7 @@ function isPatched({ data = {} }: Finding, { files, clusterFiles, facts }: Upgra
 		if (data['program'] === 'kubelet') {
 			const read = (document: ConfigDocument | undefined) =>
 				document && readKubeletFields(rootOf(document))[String(data['field'])];
-			const { before, result } =
-				applyPatches(configuration).find(({ target }) => target === 'kubeletconfiguration') ?? {};
+			const { before, result } = findPatched(configuration, 'kubeletconfiguration') ?? {};
 			return read(before) === read(result) || kubelets.some(each => (read(each) ?? read(result)) !== read(result));
 		}
 		const losses = config ? findPodLosses(config, facts.pods?.objects ?? [], configuration.patchFiles) : [];
@@ -128,10 +143,7 @@ function isPatched({ data = {} }: Finding, { files, clusterFiles, facts }: Upgra
 			settings.some(({ component, kind, name }) => component === data['program'] && name === data[kind]),
 		);
 	};
-	return listPatchSets(
-		files.flatMap(({ configs }) => configs),
-		{},
-	).some(({ configuration }) => !isLostWith(configuration));
+	return listPatched(upgrade).some(configuration => !isLostWith(configuration));
 }
 
 function* checkCluster(upgrade: Upgrade): Generator<UpgradeResult> {
@@ -139,7 +151,8 @@ function* checkCluster(upgrade: Upgrade): Generator<UpgradeResult> {
 	const id = 'kubernetes/upgrade-undoes-setting';
 	const config = facts.kubeadmConfig?.config;
 	const unseen = describeUnseen(upgrade, id, t('Manual changes on the nodes'));
-	if (!diagnosis || !config || unseen.length > 0 || findPodLosses(config, facts.pods?.objects ?? []).length === 0) {
+	const losses = config ? findPodLosses(config, facts.pods?.objects ?? []) : [];
+	if (!diagnosis || !config || unseen.length > 0 || losses.length === 0) {
 		yield* unseen;
 		yield* checkFiles([...upgrade.files, ...upgrade.clusterFiles], upgrade);
 		return;
@@ -153,9 +166,8 @@ function* checkCluster(upgrade: Upgrade): Generator<UpgradeResult> {
 				: { severity: 'error', ...(fix && { fix }) }),
 		};
 	}
-	for (const { name, component } of findPodLosses(config, facts.pods?.objects ?? []).flatMap(
-		({ undecided }) => undecided,
-	)) {
+	yield* checkUnreadyPods(losses, upgrade);
+	for (const { name, component } of losses.flatMap(({ undecided }) => undecided)) {
 		yield t('Whether the ConfigMap kubeadm-config has each value of {0} of {1}.', `--${name}`, component);
 	}
 	const read = config.kubeletFields
@@ -177,6 +189,24 @@ function* checkCluster(upgrade: Upgrade): Generator<UpgradeResult> {
 		});
 	}
 	yield describeRest();
+}
+
+/** The diagnosis leaves these out, because a setting can be the reason why its pod fails. An upgrade undoes them all the same. */
+function* checkUnreadyPods(losses: readonly PodLosses[], upgrade: Upgrade): Generator<UpgradeResult> {
+	const all = losses
+		.filter(({ isReady }) => !isReady)
+		.flatMap(({ pod, settings }) => settings.map(lost => ({ pod, lost })));
+	for (const [message, same] of Map.groupBy(all, ({ lost }) => describeLoss(lost))) {
+		const nodes = namesOf(same.map(({ pod }) => nodeNameOf(pod) ?? ''));
+		yield* same.slice(0, 1).map(({ lost }): UpgradeResult => ({
+			stage: 'undone',
+			severity: 'warning',
+			message: `${message} ${t('It is set on {0}, where the pod is not ready.', nodes)}`,
+			remedy: isPatched({ data: { program: lost.component, [lost.kind]: lost.name } }, upgrade)
+				? t('Give --patches to the upgrade of each node.')
+				: `${t('First check whether this setting makes the pod fail.')} ${describeKeeping(lost)}`,
+		}));
+	}
 }
 
 /** Changes the one ClusterConfiguration that the user has for the cluster. */

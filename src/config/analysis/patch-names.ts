@@ -47,10 +47,15 @@ export function hasPatchType(path: string): boolean {
 }
 
 /** Other tools have folders of patches too, so only a configuration that names the folder makes it certain. */
-export function mayBePatch(path: string): boolean {
+export function looksLikePatch(path: string): boolean {
 	return (
 		hasPatchType(path) ||
 		(/patch[^/\\]{0,40}[/\\][^/\\]+\.(?:ya?ml|json)$/i.test(path.replace(templateEnding, '')) &&
 			component.test(readFileName(path)))
 	);
+}
+
+/** Whether a file must be read for patches. `patches.directory` can name any folder. */
+export function mayBePatch(path: string): boolean {
+	return looksLikePatch(path) || !('wrong' in readPatchName(path));
 }

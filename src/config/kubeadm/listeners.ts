@@ -3,6 +3,7 @@ import type { Site } from '../analysis/config-tree.ts';
 import { buildPatchedPods } from '../patches/apply-patches.ts';
 import type { Configuration } from './configuration.ts';
 import { findArgument, readExtraArgs } from './extra-args.ts';
+import { findMainProbe } from './probes.ts';
 import { type StaticPod } from './static-pods.ts';
 import { byDefault, knownText, readField, type Value } from './value.ts';
 
@@ -36,8 +37,9 @@ function listEtcdListeners({ flags }: StaticPod): Listener[] {
 }
 
 /** Another rule reports a port that differs from that of the probes. */
-function listSecurePort({ name, flags, probes: { port } }: StaticPod): Listener[] {
-	const isOther = (findArgument(flags, 'secure-port') ?? port).text !== port.text;
+function listSecurePort({ name, flags, probes }: StaticPod): Listener[] {
+	const port = findMainProbe(probes)?.port;
+	const isOther = !port || (findArgument(flags, 'secure-port') ?? port).text !== port.text;
 	return isOther ? [] : [listener(name, findArgument(flags, 'bind-address') ?? byDefault('0.0.0.0'), port)];
 }
 

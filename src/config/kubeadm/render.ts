@@ -9,10 +9,11 @@ import { describeDoubt } from '../lint/cap-findings.ts';
 import { secretsOf } from '../lint/secrets.ts';
 import { positionIn } from '../parse/location.ts';
 import type { ParsedFile } from '../parse/manifest-set.ts';
-import { applyPatches, buildPatchedPods, type Patched } from '../patches/apply-patches.ts';
-import { listPatchedFields } from '../patches/patched-fields.ts';
+import { applyPatches, buildPatchedPods } from '../patches/apply-patches.ts';
+import { listPatchedFields, type PatchedField } from '../patches/patched-fields.ts';
 import { newestMinor, oldestMinor } from '../schema/flags/kubernetes-flags.ts';
 import { readWithPatches, urlWith, type Configuration } from './configuration.ts';
+import type { Probe } from './probes.ts';
 import type { RenderedComponent, RenderedControlPlane, RenderedValue, Rendering } from './rendered.ts';
 import { type StaticPod } from './static-pods.ts';
 import { concat, knownText, unknown, type Value } from './value.ts';
@@ -86,12 +87,7 @@ function renderBundle(
 		isFinal: !isPart && !hasBranches && !hasUnknownPatches(configuration),
 		notes: [...new Set([...doubts.map(describeDoubt), ...ofTemplate, ...listNotes(configuration)])].map(mask),
 		components: buildPatchedPods(configuration).map(pod =>
-			renderPod(
-				pod,
-				applyPatches(configuration).find(({ target }) => target === pod.name),
-				trace,
-				mask,
-			),
+			renderPod(pod, listPatchedFields(configuration, pod), trace, mask),
 		),
 	};
 }
@@ -113,7 +109,7 @@ export function findLines({ source, documents }: ParsedFile, sites: readonly Sit
 
 function renderPod(
 	{ name, image, program, flags, environment, probes, volumes }: StaticPod,
-	patched: Patched | undefined,
+	patched: readonly PatchedField[] | undefined,
 	trace: (sites: readonly Site[]) => Origin,
 	mask: (text: string) => string,
 ): RenderedComponent {
@@ -127,15 +123,15 @@ function renderPod(
 		name: mask(each.name),
 		...render(isSecretValue(each.name, each.value.text) ? { ...each.value, text: removed } : each.value),
 	});
-	const host = probes.host.text === '' ? unknown('node address', probes.host.sites) : probes.host;
-	const url = urlWith(probes.scheme, host, probes.port);
+	const renderProbe = ({ scheme, host, port, path }: Probe): RenderedValue =>
+		render(concat(urlWith(scheme, host.text === '' ? unknown('node address', host.sites) : host, port), path));
 	return {
 		name,
 		image: render(image),
 		...(program && { program: render(program) }),
 		flags: flags.map(renderSetting),
 		environment: environment.map(renderSetting),
-		probes: Object.entries(probes.paths).map(([probe, path]) => ({ name: probe, ...render(concat(url, path)) })),
+		probes: probes.map(probe => ({ name: probe.name, ...renderProbe(probe) })),
 		volumes: volumes.map(({ name, hostPath, mountPath, site, ...rest }) => ({
 			name: mask(name),
 			hostPath: mask(hostPath.text),
@@ -143,7 +139,7 @@ function renderPod(
 			...rest,
 			...trace(site ? [site] : hostPath.sites),
 		})),
-		...(patched && { patched: listPatchedFields(patched).map(renderSetting) }),
+		...(patched && { patched: patched.map(renderSetting) }),
 	};
 }
 

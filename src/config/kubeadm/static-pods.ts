@@ -5,7 +5,7 @@ import type { Configuration } from './configuration.ts';
 import { apiServerFlags, controllerManagerFlags, etcdFlags, schedulerFlags } from './default-flags.ts';
 import type { DefaultFlags } from './default-flags.ts';
 import { canHideArguments, compareTexts, keepsOrder, mergeFlags, readExtraArgs, type Flag } from './extra-args.ts';
-import { apiServerProbes, controllerManagerProbes, etcdProbes, schedulerProbes, type Probes } from './probes.ts';
+import { apiServerProbes, controllerManagerProbes, etcdProbes, schedulerProbes, type Probe } from './probes.ts';
 import { concat, readField, unknown, type Value } from './value.ts';
 import { apiServerVolumes, controllerManagerVolumes, etcdVolumes, schedulerVolumes, type Volume } from './volumes.ts';
 
@@ -20,7 +20,7 @@ export interface StaticPod {
 	/** A placeholder can stand for further flags, and replace those of kubeadm. */
 	readonly isOpen: boolean;
 	readonly environment: readonly { readonly name: string; readonly value: Value }[];
-	readonly probes: Probes;
+	readonly probes: readonly Probe[];
 	readonly volumes: readonly Volume[];
 }
 

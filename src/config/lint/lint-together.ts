@@ -2,7 +2,7 @@ import { checksOfSeveral } from '../checks/index.ts';
 import { diagnose, findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import { configDocumentsOf, manifestSetOf, type ParsedFile } from '../parse/index.ts';
-import { isPatchLike, readPatchDirectory } from '../patches/find-patches.ts';
+import { findPatchFiles, isPatchLike, readPatchDirectory } from '../patches/find-patches.ts';
 import { processKinds } from '../schema/components.ts';
 import { lintParsed, weighFindings, type LintOptions } from './lint.ts';
 import { placeAnew } from './place.ts';
@@ -57,8 +57,10 @@ export function* lintTogether(
 	}
 	const patched = files.filter(involvesPatches);
 	if (patched.length > 0) {
-		yield findingsOf(lintParsed(patched, { settings, targets, now }).report).filter(
-			({ check }) => !idsOfSeveral.has(check),
+		const paths = new Set(patched.map(({ source }) => source.path));
+		const all = [...new Set([...patched, ...findPatchFiles(patched, files)])];
+		yield findingsOf(lintParsed(all, { settings, targets, now }).report).filter(
+			({ check, location }) => !idsOfSeveral.has(check) && paths.has(location?.file ?? ''),
 		);
 	}
 }

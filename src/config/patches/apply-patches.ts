@@ -40,7 +40,7 @@ const maxLength = 200_000;
 
 /** One entry for each target that has patches. */
 export const applyPatches = memoize((configuration: Configuration): readonly Patched[] => {
-	const { patchFiles = [], release, kubelet, imageTag } = configuration;
+	const { patchFiles = [], kubelet, imageTag } = configuration;
 	if (patchFiles.length === 0) {
 		return [];
 	}
@@ -50,7 +50,7 @@ export const applyPatches = memoize((configuration: Configuration): readonly Pat
 	const bases = [
 		...buildStaticPods(configuration).map(pod => ({
 			target: pod.name,
-			before: createDocument('static-pod', writeManifest(pod, release.version.minor)),
+			before: createManifest(pod, configuration),
 			// The numbers of the items depend on the node, and on the release.
 			unknownPath:
 				pod.isOpen || imageTag.isUnknown
@@ -204,25 +204,45 @@ export function listSitesBelow(site: Site): Site[] {
 }
 
 /** The place in a patch that gives a field of the result its value. */
-export function findInPatch(step: Site, { node, path }: Site): Site {
-	const written = JSON.stringify(node);
+export function findInPatch(step: Site, field: Site): Site {
 	const sites = listSitesBelow(step);
-	const hasKey = (each: Site): boolean => each.path.at(-1) === path.at(-1);
-	const alike = sites.filter(each => JSON.stringify(each.node) === written);
-	const hasParent = (each: Site): boolean => hasKey(each) && each.path.at(-2) === path.at(-2);
-	return alike.find(hasParent) ?? alike.find(hasKey) ?? alike[0] ?? sites.find(hasKey) ?? step;
+	return findSameValue(sites, field)[0] ?? sites.find(({ path }) => path.at(-1) === field.path.at(-1)) ?? step;
+}
+
+/** Of the sites with the value of a field, the last one whose path ends most alike. Empty if there is none. */
+function findSameValue(sites: readonly Site[], { node, path }: Site): Site[] {
+	const write = (each: ConfigNode): string => (each.kind === 'scalar' ? each.text : JSON.stringify(toPlain(each)));
+	const alike = sites.filter(each => each.node.kind === node.kind && write(each.node) === write(node));
+	const byEnd = [1, 2, 3].flatMap(count =>
+		alike.filter(each => each.path.slice(-count).join() === path.slice(-count).join()),
+	);
+	return [...alike, ...byEnd].slice(-1);
 }
 
 /** The static pods as the kubelet gets them. One is open if the result of its patches is not known. */
 export const buildPatchedPods = memoize((configuration: Configuration): readonly StaticPod[] =>
 	buildStaticPods(configuration).map(pod => {
-		const patched = applyPatches(configuration).find(({ target }) => target === pod.name);
+		const patched = findPatched(configuration, pod.name);
 		if (!patched?.result) {
 			return patched ? { ...pod, isOpen: true } : pod;
 		}
 		const sites = patched.steps.flatMap(({ site }) => listSitesBelow(site));
-		return readManifest(rootOf(patched.result), pod, text =>
-			sites.filter(({ node }) => node.kind === 'scalar' && node.text === text).slice(-1),
-		);
+		return readManifest(rootOf(patched.result), pod, site => findSameValue(sites, site));
 	}),
 );
+
+/** Undefined if a target has no patches. */
+export function findPatched(configuration: Configuration, target: string): Patched | undefined {
+	return applyPatches(configuration).find(each => each.target === target);
+}
+
+/** All of a static pod as the kubelet gets it. Undefined if kubeadm writes none, or the result of its patches is not known. */
+export function buildManifest(configuration: Configuration, name: string): ConfigDocument | undefined {
+	const pod = buildStaticPods(configuration).find(each => each.name === name);
+	const patched = findPatched(configuration, name);
+	return patched ? patched.result : pod && createManifest(pod, configuration);
+}
+
+function createManifest(pod: StaticPod, { release }: Configuration): ConfigDocument {
+	return createDocument('static-pod', writeManifest(pod, release.version.minor));
+}

@@ -1,10 +1,11 @@
 import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { countCommonFolders, fileOf } from '../analysis/belonging-together.ts';
-import { fieldAt, rootOf, type Site } from '../analysis/config-tree.ts';
-import { hasPatchType, mayBePatch, readFileName } from '../analysis/patch-names.ts';
+import { fieldAt, rootOf, sitesAt, type Site } from '../analysis/config-tree.ts';
+import { hasPatchType, looksLikePatch, mayBePatch, readFileName } from '../analysis/patch-names.ts';
 import { compareTexts } from '../kubeadm/extra-args.ts';
 import { folderOf } from '../parse/document.ts';
+import type { ParsedFile } from '../parse/manifest-set.ts';
 
 type Documents = readonly ConfigDocument[];
 
@@ -22,14 +23,22 @@ export function findPatchDirectory(document: ConfigDocument): Site | undefined {
 	return sections.flatMap(section => fieldAt(rootOf(document), ...section, 'patches', 'directory') ?? [])[0];
 }
 
-export const isPatchLike = memoize(
+const canBePatch = memoize(
 	(document: ConfigDocument): boolean => !document.apiVersion.startsWith('kubeadm.') && mayBePatch(fileOf(document)),
 );
+
+/** Whether a document looks like a patch by itself. A whole manifest has the file name of one too. */
+export const isPatchLike = memoize((document: ConfigDocument): boolean => {
+	const isFragment = (): boolean =>
+		/^(?:other\/(?:Pod)?|static-pod)$/.test(document.kind) &&
+		sitesAt(rootOf(document), ['spec', 'containers', '*', 'command']).length === 0;
+	return canBePatch(document) && (looksLikePatch(fileOf(document)) || isFragment());
+});
 
 /** The documents that can be patches, by folder, in the order in which kubeadm applies them. */
 export const listPatchFolders = memoize((documents: Documents): ReadonlyMap<string, Documents> => {
 	const sorted = documents
-		.filter(isPatchLike)
+		.filter(canBePatch)
 		.sort((a, b) => compareTexts(readFileName(fileOf(a)), readFileName(fileOf(b))));
 	return Map.groupBy(sorted, ({ folder = '' }) => folder);
 });
@@ -50,8 +59,10 @@ export function findPatches(owner: ConfigDocument, documents: Documents): Docume
 		[folder, folderOf(folder), folderOf(folderOf(folder))].includes(home) ||
 		folderOf(folder).replace(/(?:^|[/\\])(?:files|templates)$/, '') === folderOf(home);
 	const folders = [...listPatchFolders(documents)].filter(([folder]) => isNear(folder));
-	const named = folders.filter(
-		([folder]) => readFileName(folder) === readFileName(directory.replace(/(?<!\/)\/+$/, '')),
+	const name = readFileName(directory.replace(/(?<!\/)\/+$/, ''));
+	// The editor has URIs.
+	const named = folders.filter(([folder]) =>
+		name === '.' ? folder === home : [name, encodeURIComponent(name.toWellFormed())].includes(readFileName(folder)),
 	);
 	const nearest = named.filter(([folder]) => named.every(([other]) => closeness(other) <= closeness(folder)));
 	const beside = folders.filter(
@@ -59,4 +70,11 @@ export function findPatches(owner: ConfigDocument, documents: Documents): Docume
 	);
 	const [only, rival] = nearest.length > 0 ? nearest : beside;
 	return rival ? undefined : only?.[1];
+}
+
+/** The files among `others` with the patches that these files name. */
+export function findPatchFiles(owners: readonly ParsedFile[], others: readonly ParsedFile[]): ParsedFile[] {
+	const documents = others.flatMap(({ configs }) => configs);
+	const named = new Set(owners.flatMap(({ configs }) => configs).flatMap(each => findPatches(each, documents) ?? []));
+	return others.filter(({ configs }) => configs.some(each => named.has(each)));
 }

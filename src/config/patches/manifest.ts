@@ -1,8 +1,17 @@
-import { booleanOf, fieldAt, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
+import {
+	booleanOf,
+	entriesOf,
+	fieldAt,
+	isSet,
+	itemSites,
+	sitesAt,
+	textAt,
+	type Site,
+} from '../analysis/config-tree.ts';
 import type { Flag } from '../kubeadm/extra-args.ts';
-import type { Probes } from '../kubeadm/probes.ts';
+import { findMainProbe, type Probe } from '../kubeadm/probes.ts';
 import type { StaticPod } from '../kubeadm/static-pods.ts';
-import { readScalar, unknown, type Value } from '../kubeadm/value.ts';
+import { byDefault, readScalar, unknown, type Value } from '../kubeadm/value.ts';
 import type { Volume } from '../kubeadm/volumes.ts';
 import { readCommandLine } from '../parse/command-line.ts';
 
@@ -24,14 +33,14 @@ const requests: Readonly<Record<string, object>> = {
 
 /** The manifest that kubeadm writes, with each field that a patch can refer to. */
 export function writeManifest({ name, image, flags, environment, probes, volumes }: StaticPod, minor: number): unknown {
-	const number = probes.port.isUnknown ? probes.port.text : Number(probes.port.text);
-	const hasNamedPort = minor >= 34;
-	const probe = (kind: string, path: string): unknown => ({
+	const toNumber = ({ text, isUnknown }: Value): string | number => (isUnknown ? text : Number(text));
+	const namedPort = minor >= 34 ? findMainProbe(probes)?.port : undefined;
+	const writeProbe = ({ name: kind, scheme, host, port, path }: Probe): unknown => ({
 		httpGet: {
-			host: probes.host.text,
-			path,
-			port: hasNamedPort ? 'probe-port' : number,
-			scheme: probes.scheme.toUpperCase(),
+			host: host.text,
+			path: path.text,
+			port: namedPort ? 'probe-port' : toNumber(port),
+			scheme: scheme.toUpperCase(),
 		},
 		...probeTimes[kind],
 	});
@@ -43,8 +52,8 @@ export function writeManifest({ name, image, flags, environment, probes, volumes
 		...(environment.length > 0 && {
 			env: environment.map(each => ({ name: each.name, value: each.value.text })),
 		}),
-		...(hasNamedPort && { ports: [{ name: 'probe-port', containerPort: number, protocol: 'TCP' }] }),
-		...Object.fromEntries(Object.entries(probes.paths).map(([kind, path]) => [`${kind}Probe`, probe(kind, path)])),
+		...(namedPort && { ports: [{ name: 'probe-port', containerPort: toNumber(namedPort), protocol: 'TCP' }] }),
+		...Object.fromEntries(probes.map(probe => [`${probe.name}Probe`, writeProbe(probe)])),
 		resources: { requests: requests[name] },
 		volumeMounts: volumes.map(each => ({
 			name: each.name,
@@ -79,18 +88,19 @@ export function findContainer(root: Site, name: string): Site | undefined {
 	return sitesAt(root, ['spec', 'containers', '*']).find(each => textAt(each, 'name') === name);
 }
 
-/** The places in patches that have this text. */
-type Trace = (text: string) => Site[];
+/** The place in a patch that has set a field of the result; empty if kubeadm has. */
+type Trace = (site: Site) => Site[];
 
 /** A pod after its patches. What they did not change is the same object as in `before`. */
 export function readManifest(root: Site, before: StaticPod, trace: Trace): StaticPod {
 	const container = findContainer(root, before.name) ?? root;
 	const environment = sitesAt(container, ['env', '*']).map(item => {
-		const name = readTraced(fieldAt(item, 'name'), trace).text;
-		return {
-			name,
-			value: readTraced(fieldAt(item, 'value'), trace, before.environment.find(each => each.name === name)?.value),
-		};
+		const name = readTraced(fieldAt(item, 'name'), trace);
+		const old = before.environment.find(each => each.name === name.text)?.value;
+		const value = isSet(fieldAt(item, 'valueFrom'))
+			? unknown('valueFrom', name.sites.length > 0 ? name.sites : old?.sites)
+			: readTraced(fieldAt(item, 'value'), trace, old);
+		return { name: name.text, value };
 	});
 	const program = readTraced(fieldAt(container, 'command', 0), trace);
 	return {
@@ -102,15 +112,15 @@ export function readManifest(root: Site, before: StaticPod, trace: Trace): Stati
 		probes: readProbes(container, before.probes, trace),
 		volumes: readMounts(root, container).map((now): Volume => {
 			const old = before.volumes.find(({ name }) => name === now.name);
-			const hostPath = readTraced(now.hostPath.sites[0], trace, old?.hostPath);
-			const mountPath = readTraced(now.mountPath.sites[0], trace, old?.mountPath);
+			const hostPath = toTraced(now.hostPath, trace, old?.hostPath);
+			const mountPath = toTraced(now.mountPath, trace, old?.mountPath);
 			const isSame = old?.hostPath === hostPath && old.mountPath === mountPath && old.isReadOnly === now.isReadOnly;
 			return isSame ? old : { name: now.name, hostPath, mountPath, isReadOnly: now.isReadOnly };
 		}),
 	};
 }
 
-/** The volumes that a container of a manifest mounts. `hostPath` is empty for other types. */
+/** The volumes that a container of a manifest mounts. For another type, `hostPath` is its name, such as `<emptyDir>`. */
 export function readMounts(
 	root: Site,
 	container: Site,
@@ -119,10 +129,12 @@ export function readMounts(
 	return sitesAt(container, ['volumeMounts', '*']).map(site => {
 		const name = read(fieldAt(site, 'name')).text;
 		const volume = sitesAt(root, ['spec', 'volumes', '*']).find(each => read(fieldAt(each, 'name')).text === name);
+		const path = volume && fieldAt(volume, 'hostPath', 'path');
+		const source = volume && entriesOf(volume).find(({ key, node }) => key !== 'hostPath' && node.kind === 'map');
 		return {
 			name,
 			site,
-			hostPath: read(volume && fieldAt(volume, 'hostPath', 'path')),
+			hostPath: source && !path ? { text: `<${source.key}>`, sites: [source] } : read(path),
 			pathType: volume && textAt(volume, 'hostPath', 'type'),
 			mountPath: read(fieldAt(site, 'mountPath')),
 			isReadOnly: booleanOf(fieldAt(site, 'readOnly')) === true,
@@ -131,8 +143,11 @@ export function readMounts(
 }
 
 function readTraced(site: Site | undefined, trace: Trace, before?: Value): Value {
-	const value = site ? readScalar(site) : { text: '' };
-	return before?.text === value.text ? before : { ...value, sites: trace(value.text) };
+	return toTraced(site ? readScalar(site) : byDefault(''), trace, before);
+}
+
+function toTraced(value: Value, trace: Trace, before: Value | undefined): Value {
+	return before?.text === value.text ? before : { ...value, sites: value.sites.flatMap(trace) };
 }
 
 function readFlags(container: Site, before: StaticPod, trace: Trace): Flag[] {
@@ -144,20 +159,40 @@ function readFlags(container: Site, before: StaticPod, trace: Trace): Flag[] {
 	});
 }
 
-function readProbes(container: Site, before: Probes, trace: Trace): Probes {
-	const gets = ['startup', 'liveness', 'readiness'].flatMap(kind => {
-		const get = fieldAt(container, `${kind}Probe`, 'httpGet');
-		return get ? [{ kind, get }] : [];
+function readProbes(container: Site, before: readonly Probe[], trace: Trace): Probe[] {
+	return Object.keys(probeTimes).flatMap(name => {
+		const get = fieldAt(container, `${name}Probe`, 'httpGet');
+		if (!get || !isSet(get)) {
+			return [];
+		}
+		// A patch can copy a probe.
+		const old = before.find(each => each.name === name) ?? before[0];
+		const named = sitesAt(container, ['ports', '*']).find(
+			each => fieldAt(each, 'name') && textAt(each, 'name') === textAt(get, 'port'),
+		);
+		const port = readTraced(named ? fieldAt(named, 'containerPort') : fieldAt(get, 'port'), trace, old?.port);
+		return {
+			name,
+			scheme: textAt(get, 'scheme')?.toLowerCase() ?? 'http',
+			host: readTraced(fieldAt(get, 'host'), trace, old?.host),
+			port: port.text === '' ? byDefault('0') : port,
+			path: readTraced(fieldAt(get, 'path'), trace, old?.path),
+		};
 	});
-	const get = (gets.find(({ kind }) => kind === 'liveness') ?? gets[0])?.get;
-	if (!get) {
-		return { ...before, host: unknown('host'), port: unknown('port'), paths: {} };
-	}
-	const named = sitesAt(container, ['ports', '*']).find(each => textAt(each, 'name') === textAt(get, 'port'));
-	return {
-		scheme: textAt(get, 'scheme')?.toLowerCase() ?? 'http',
-		host: readTraced(fieldAt(get, 'host'), trace, before.host),
-		port: readTraced(named ? fieldAt(named, 'containerPort') : fieldAt(get, 'port'), trace, before.port),
-		paths: Object.fromEntries(gets.map(each => [each.kind, textAt(each.get, 'path') ?? ''])),
-	};
+}
+
+/** The values below a site by their paths. Items count by their name, because a patch can add one before the others. */
+export function listFields(site: Site, name = ''): [string, Site][] {
+	const below = [
+		...entriesOf(site).flatMap(entry => listFields(entry, name === '' ? entry.key : `${name}.${entry.key}`)),
+		...itemSites(site).flatMap((item, index) => listFields(item, `${name}[${readName(item) ?? index}]`)),
+	];
+	// Of all empty maps, only this one has an effect.
+	return site.node.kind === 'scalar' || (below.length === 0 && name.endsWith('.emptyDir')) ? [[name, site]] : below;
+}
+
+/** Also a name that looks like a placeholder, such as `HOST_IP`. */
+function readName(item: Site): string | undefined {
+	const name = fieldAt(item, 'name');
+	return name && readScalar(name).text;
 }

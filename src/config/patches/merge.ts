@@ -44,7 +44,7 @@ export function mergePatch(base: unknown, patch: unknown, isStrategic: boolean):
 	return Object.fromEntries(merged);
 }
 
-/** New items come first, as in Kubernetes. */
+/** In the order of the patch. Another item goes before the first of these that was behind it. Source: `mergeSortedSlice` of Kubernetes. */
 function mergeItems(base: readonly unknown[], patch: readonly unknown[], list: string, key: string): unknown[] {
 	const read = (item: unknown, field: string): unknown => (isObject(item) ? item[field] : undefined);
 	const items = patch.filter(item => read(item, '$patch') === undefined);
@@ -57,10 +57,13 @@ function mergeItems(base: readonly unknown[], patch: readonly unknown[], list: s
 	const findIn = (others: readonly unknown[], item: unknown): unknown =>
 		others.find(each => read(each, key) === read(item, key));
 	const kept = base.filter(item => read(findIn(patch, item), '$patch') !== 'delete');
-	return [
-		...items.filter(item => !findIn(kept, item)),
-		...kept.map(item => mergePatch(item, findIn(items, item) ?? {}, true)),
-	];
+	const others = kept.filter(item => !findIn(items, item));
+	const merged = items.flatMap(item => {
+		const old = findIn(kept, item);
+		const earlier = others.filter(other => kept.indexOf(other) < kept.indexOf(old));
+		return [...others.splice(0, earlier.length), old ? mergePatch(old, item, true) : item];
+	});
+	return [...merged, ...others];
 }
 
 /** One operation of RFC 6902. */

@@ -1,48 +1,66 @@
+import { removed } from '../../base/secrets.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
-import { entriesOf, itemSites, rootOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { rootOf, type Site } from '../analysis/config-tree.ts';
+import type { Configuration } from '../kubeadm/configuration.ts';
+import type { StaticPod } from '../kubeadm/static-pods.ts';
 import type { Value } from '../kubeadm/value.ts';
-import { findInPatch, type Patched } from './apply-patches.ts';
+import { findInPatch, findPatched } from './apply-patches.ts';
+import { listFields } from './manifest.ts';
 
-/** `StaticPod` has these for its own container. Those of another container can hold secrets. */
-const leftOut =
-	/(?:^|\]\.)(?:command|args|env|volumeMounts)(?:$|[.[])|^(?:image|name)$|^spec\.volumes|^\w+Probe\.httpGet\.(?:host|path|port|scheme)$/;
+export interface PatchedField {
+	readonly name: string;
+	/** A removed field has the text `null`. */
+	readonly value: Value;
+}
 
-/** The other fields of a pod that its patches change, such as resources. A removed field has the text `null`. */
-export function listPatchedFields({ target, before, steps, result }: Patched): { name: string; value: Value }[] {
-	const changed = new Map<string, Value>();
-	let former = listFields(before, target);
-	for (const { site, after } of result ? steps : []) {
-		const fields = listFields(after, target);
-		for (const name of new Set([...fields.keys(), ...former.keys()])) {
-			const [now, old] = [fields.get(name), former.get(name)];
-			const field = now ?? old;
-			if (field && readText(now) !== readText(old)) {
-				changed.set(name, { text: readText(now), sites: [findInPatch(site, field)] });
+/** The command line and the variables of another container. */
+const canBeSecret = /\]\.(?:command\[|args\[|env\[[^[\]]+\]\.value$)/;
+
+/** What `StaticPod` has of kubeadm's container. */
+const ofContainer =
+	/^(?:image|name|(?:command|args)\[\d+\]|env\[.*\]\.(?:name|value)|volumeMounts\[.*\]\.(?:name|mountPath|readOnly)|\w+Probe\.httpGet\.(?:host|path|port|scheme))$/;
+
+/** The fields that patches change and `pod` does not have, such as resources. Undefined without patches. */
+export function listPatchedFields(configuration: Configuration, pod: StaticPod): PatchedField[] | undefined {
+	const patched = findPatched(configuration, pod.name);
+	if (!patched?.result) {
+		return patched && [];
+	}
+	const origins = new Map<string, Site>();
+	const first = readFields(patched.before, pod.name);
+	let last = first;
+	for (const { site, after } of patched.steps) {
+		const fields = readFields(after, pod.name);
+		for (const [name, field] of new Map([...last, ...fields])) {
+			if (readText(fields.get(name)) !== readText(last.get(name))) {
+				origins.set(name, findInPatch(site, field));
 			}
 		}
-		former = fields;
+		last = fields;
 	}
-	return [...changed].filter(([name]) => !leftOut.test(name)).map(([name, value]) => ({ name, value }));
+	return [...origins]
+		.filter(([name]) => readText(last.get(name)) !== readText(first.get(name)) && !isInPod(name, pod))
+		.map(([name, site]) => ({
+			name,
+			value: { text: canBeSecret.test(name) ? removed : readText(last.get(name)), sites: [site] },
+		}));
+}
+
+function isInPod(field: string, { volumes }: StaticPod): boolean {
+	const [, volume] = /^spec\.volumes\[(.*)\]\.(?:name|hostPath\.path)$/.exec(field) ?? [];
+	return ofContainer.test(field) || volumes.some(({ name }) => name === volume);
 }
 
 function readText(site: Site | undefined): string {
+	if (site?.node.kind === 'map') {
+		return '{}';
+	}
 	return site?.node.kind === 'scalar' && site.node.type !== 'null' ? site.node.text : 'null';
 }
 
-/** The scalars by their path, which starts at the container for that of kubeadm. */
-function listFields(pod: ConfigDocument, target: string): Map<string, Site> {
-	const own = `spec.containers[${target}].`;
-	const all = entriesOf(rootOf(pod)).flatMap(entry => listScalars(entry, entry.key));
-	return new Map(all.map(([name, site]) => [name.replace(own, ''), site]));
-}
-
-/** Items count by their name, because a patch can add one before the others. */
-function listScalars(site: Site, name: string): [string, Site][] {
-	if (site.node.kind === 'scalar') {
-		return [[name, site]];
-	}
-	return [
-		...entriesOf(site).flatMap(entry => listScalars(entry, `${name}.${entry.key}`)),
-		...itemSites(site).flatMap((item, index) => listScalars(item, `${name}[${textAt(item, 'name') ?? index}]`)),
-	];
+/** The path of a field in kubeadm's container starts there. */
+function readFields(pod: ConfigDocument, target: string): Map<string, Site> {
+	return new Map(
+		listFields(rootOf(pod)).map(([name, site]) => [name.replace(`spec.containers[${target}].`, ''), site]),
+	);
 }

@@ -1,6 +1,5 @@
 import { t } from '../../base/localize.ts';
-import type { Site } from '../analysis/config-tree.ts';
-import { setsFlag, type Recipe } from './recipe.ts';
+import { findFlag, type ApiServer, type Recipe } from './recipe.ts';
 
 const issuerFlag = 'oidc-issuer-url';
 
@@ -17,11 +16,11 @@ export function oidcRecipe(issuerUrl: string, clientId: string): Recipe {
 }
 
 /** Why a ClusterConfiguration cannot get the recipe; undefined if it can. */
-export function whyNoOidc(cluster: Site): string | undefined {
-	if (setsFlag(cluster, 'authentication-config')) {
+export function whyNoOidc(server: ApiServer): string | undefined {
+	if (findFlag(server, 'authentication-config')) {
 		return t('The API server refuses OIDC flags together with authentication-config. Add the issuer to that file.');
 	}
-	return setsFlag(cluster, issuerFlag) ? t('This file already sets {0}.', issuerFlag) : undefined;
+	return findFlag(server, issuerFlag) ? t('This configuration already sets {0}.', issuerFlag) : undefined;
 }
 
 /** Source: `validateIssuerURL` of the API server, which does not start with another URL. */

@@ -1,6 +1,9 @@
+import { parseQuantity } from '../../base/formats/kubernetes-quantity.ts';
 import { t } from '../../base/localize.ts';
-import { fieldAt, fieldsOf, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
-import type { StaticPod } from '../kubeadm/static-pods.ts';
+import { fieldAt, isOpaque, isSet, rootOf, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
+import type { Configuration } from '../kubeadm/configuration.ts';
+import { buildManifest, buildPatchedPods } from '../patches/apply-patches.ts';
+import { findContainer, listFields } from '../patches/manifest.ts';
 import { readComponents } from '../schema/read-components.ts';
 
 /** A variable, a resource or a probe setting of a manifest that kubeadm does not write again. */
@@ -10,36 +13,38 @@ export interface ContainerChange {
 	readonly remedy: string;
 }
 
-/** Source of both tables: `phases/controlplane`, `phases/etcd` and `util/staticpod` of kubeadm. It sets no limits. */
-const requests: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-	etcd: { cpu: '100m', memory: '100Mi' },
-	'kube-apiserver': { cpu: '250m' },
-	'kube-controller-manager': { cpu: '200m' },
-	'kube-scheduler': { cpu: '100m' },
-};
-
 /** The number of failures of the startup probe follows a timeout that the cluster does not store. */
-const probes: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-	livenessProbe: { initialDelaySeconds: '10', periodSeconds: '10', timeoutSeconds: '15', failureThreshold: '8' },
-	readinessProbe: { periodSeconds: '1', timeoutSeconds: '15', failureThreshold: '3' },
-	startupProbe: { initialDelaySeconds: '10', periodSeconds: '10', timeoutSeconds: '15' },
+const compared = [
+	/^resources\.requests\./,
+	/^resources\.limits\./,
+	/^(?:\w+Probe\.\w+Seconds|(?:live|readi)nessProbe\.failureThreshold)$/,
+];
+
+/** What an API server adds to a probe. */
+const probeDefaults: Readonly<Record<string, string>> = {
+	initialDelaySeconds: '0',
+	periodSeconds: '10',
+	timeoutSeconds: '1',
+	failureThreshold: '3',
 };
 
-/** `pods`: those of the configurations that the node can have. Without one, another installer may have written the manifest. */
-export function findContainerChanges(manifest: Site, pods: readonly StaticPod[]): ContainerChange[] {
+/** What a manifest loses with each of the configurations that its node can have. Without one, another installer may have written it. */
+export function findContainerChanges(manifest: Site, configurations: readonly Configuration[]): ContainerChange[] {
 	return readComponents(manifest).flatMap(({ name, container }) => {
-		const own = pods.filter(pod => pod.name === name);
-		return container && own.length > 0
-			? [...findVariables(name, container, own), ...findResources(name, container), ...findProbes(name, container)]
-			: [];
+		const [first = [], ...others] = configurations.map(configuration => {
+			const effective = buildManifest(configuration, name);
+			const written = effective && findContainer(rootOf(effective), name);
+			const isOpen = buildPatchedPods(configuration).some(pod => pod.name === name && pod.isOpen);
+			return container && written
+				? [...(isOpen ? [] : findVariables(name, container, written)), ...findValues(name, container, written)]
+				: [];
+		});
+		return first.filter(({ message }) => others.every(all => all.some(each => each.message === message)));
 	});
 }
 
-function findVariables(component: string, container: Site, own: readonly StaticPod[]): ContainerChange[] {
-	if (own.some(({ isOpen }) => isOpen)) {
-		return [];
-	}
-	const kept = own.flatMap(({ environment }) => environment.map(({ name }) => name));
+function findVariables(component: string, container: Site, written: Site): ContainerChange[] {
+	const kept = sitesAt(written, ['env', '*']).map(site => textAt(site, 'name'));
 	return sitesAt(container, ['env', '*']).flatMap(site => {
 		const name = textAt(site, 'name');
 		if (!name || kept.includes(name)) {
@@ -58,33 +63,26 @@ function findVariables(component: string, container: Site, own: readonly StaticP
 	});
 }
 
-function findResources(component: string, container: Site): ContainerChange[] {
-	return ['requests', 'limits'].flatMap(section => {
-		const map = fieldAt(container, 'resources', section);
-		return (map ? fieldsOf(map) : []).flatMap(site => {
-			const written = section === 'requests' ? requests[component]?.[site.key] : undefined;
-			return compare(component, site, `resources.${section}.${site.key}`, written);
-		});
+function findValues(component: string, container: Site, written: Site): ContainerChange[] {
+	const fields = new Map(listFields(written).filter(([, site]) => isSet(site)));
+	const own = compared.flatMap(pattern => listFields(container).filter(([name]) => pattern.test(name)));
+	return own.flatMap(([name, site]) => {
+		// A request that is not set follows the limit.
+		const next = fields.get(name) ?? fields.get(name.replace('.requests.', '.limits.'));
+		const [actual, wanted] = [scalarOf(site)?.text, scalarOf(next)?.text];
+		const implied = fieldAt(written, name.split('.')[0] ?? '') && probeDefaults[String(site.path.at(-1))];
+		if (!actual || isOpaque(next) || isSameQuantity(actual, wanted ?? implied)) {
+			return [];
+		}
+		const message =
+			wanted === undefined
+				? t('The next kubeadm upgrade removes {0} from {1}.', name, component)
+				: t('The next kubeadm upgrade sets {0} of {1} to {2}.', name, component, wanted);
+		return { site, message, remedy: t('To keep it, use a patch, and give --patches to the upgrade of each node.') };
 	});
 }
 
-function findProbes(component: string, container: Site): ContainerChange[] {
-	return Object.entries(probes).flatMap(([probe, fields]) =>
-		Object.entries(fields).flatMap(([field, written]) => {
-			const site = fieldAt(container, probe, field);
-			return site ? compare(component, site, `${probe}.${field}`, written) : [];
-		}),
-	);
-}
-
-function compare(component: string, site: Site, name: string, written: string | undefined): ContainerChange[] {
-	const actual = scalarOf(site)?.text;
-	if (!actual || actual === written) {
-		return [];
-	}
-	const message =
-		written === undefined
-			? t('The next kubeadm upgrade removes {0} from {1}.', name, component)
-			: t('The next kubeadm upgrade sets {0} of {1} to {2}.', name, component, written);
-	return [{ site, message, remedy: t('To keep it, use a patch, and give --patches to the upgrade of each node.') }];
+/** kubeadm writes `0.5` as `500m`. */
+function isSameQuantity(a: string, b: string | undefined): boolean {
+	return a === b || (parseQuantity(a) ?? NaN) === parseQuantity(b);
 }

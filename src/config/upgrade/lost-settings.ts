@@ -138,7 +138,7 @@ function findLostVolumes(manifest: Site, container: Site, { name: component, vol
 				...(pathType !== undefined && { pathType }),
 			};
 			const replaced = there[0] ?? volumes.find(each => each.name === name);
-			const isPlain = hostPath.text !== '' && !fieldAt(site, 'subPath');
+			const isPlain = /^[^<]/.test(hostPath.text) && !fieldAt(site, 'subPath');
 			return [
 				{
 					component,

@@ -17,19 +17,17 @@ import { findLineLinks, findMarkedRows, findPreviewOffset, formatPreview } from 
 import { formatChanges } from '../../config/kubeadm/render-text.ts';
 import { renderControlPlanes } from '../../config/kubeadm/render.ts';
 import type { Rendering } from '../../config/kubeadm/rendered.ts';
-import { involvesPatches } from '../../config/lint/lint-together.ts';
 import { describePreviewErrors } from '../../config/lint/preview-errors.ts';
 import { parseFile, type ParsedFile } from '../../config/parse/index.ts';
-import { findPatches } from '../../config/patches/find-patches.ts';
 import { compareWithCluster, type RenderedFile } from '../../kubernetes/analysis/kubeadm/compare-with-cluster.ts';
 import type { App } from '../app.ts';
-import { FindTogether } from '../language/find-together.ts';
 import { lintOptions } from '../language/finding-diagnostics.ts';
 import { commandLink } from '../page/command-link.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { readTargets } from '../settings.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { belongsTo } from '../language/belongs-to.ts';
+import { readPatchFiles, watchPatchFiles } from './patch-files.ts';
 
 const kind = 'control-plane';
 
@@ -58,7 +56,6 @@ class ControlPlanePreviews {
 	readonly #lastValid = new Map<string, RenderedFile>();
 	/** By the URI of a file, what its preview says first. */
 	readonly #errors = new Map<string, string | undefined>();
-	readonly #finder: FindTogether;
 	readonly #addedRow = window.createTextEditorDecorationType({
 		isWholeLine: true,
 		backgroundColor: new ThemeColor('diffEditor.insertedLineBackground'),
@@ -73,14 +70,8 @@ class ControlPlanePreviews {
 
 	constructor(app: App) {
 		this.#app = app;
-		this.#finder = new FindTogether(
-			app.log,
-			app.editing.understood,
-			() => Promise.resolve([]),
-			() => this.#soon(),
-		);
 		this.#listeners = Disposable.from(
-			this.#finder,
+			watchPatchFiles(app).onDidChange(() => this.#soon()),
 			this.#addedRow,
 			this.#removedRow,
 			window.onDidChangeVisibleTextEditors(() => this.#highlight()),
@@ -99,10 +90,7 @@ class ControlPlanePreviews {
 	): Promise<{ readonly file: ParsedFile; readonly patches: ParsedFile[]; readonly rendering: Rendering }> {
 		const source = { path: document.uri.toString(), text: '' };
 		const file = (await this.#app.editing.understood.of(document)) ?? parseFile(source);
-		const near = involvesPatches(file) ? await this.#finder.around(document, file) : [];
-		const documents = [file, ...near].flatMap(({ configs }) => configs);
-		const own = new Set(file.configs.flatMap(each => findPatches(each, documents) ?? []));
-		const patches = near.filter(({ configs }) => configs.some(each => own.has(each)));
+		const patches = await readPatchFiles(this.#app, document, file);
 		return { file, patches, rendering: renderControlPlanes(file, readTargets(), patches) };
 	}
 

@@ -2,10 +2,9 @@ import { Uri, workspace } from 'vscode';
 import type { UpgradeInput } from '../../app/upgrade/check-upgrade.ts';
 import { readUpgradeFiles } from '../../app/upgrade/read-files.ts';
 import { mayBePatch } from '../../config/analysis/patch-names.ts';
-import { configDocumentsOf } from '../../config/parse/config-documents.ts';
 import { parseFiles } from '../../config/parse/parse.ts';
 import { withinMemory } from '../../config/parse/yaml/lean.ts';
-import { findPatches } from '../../config/patches/find-patches.ts';
+import { findPatchFiles } from '../../config/patches/find-patches.ts';
 import { readNodeSnapshots } from '../../operations/run/node-snapshots.ts';
 import type { App } from '../app.ts';
 import { openManifests } from '../files/manifests.ts';
@@ -32,10 +31,7 @@ export async function readUpgradeInput(
 		const candidates = parseFiles(
 			manifests.files.filter(({ path }) => mayBePatch(path) && !own.some(({ source }) => source.path === path)),
 		);
-		const named = own
-			.flatMap(({ configs }) => configs)
-			.flatMap(each => findPatches(each, configDocumentsOf(candidates)) ?? []);
-		const patches = candidates.files.filter(({ configs }) => configs.some(each => named.includes(each)));
+		const patches = findPatchFiles(own, candidates.files);
 		const nodeSnapshots = await readNodeSnapshots(message => app.log.warn(message));
 		return { files: [...own, ...patches], skipped: [], run, uris, nodeSnapshots };
 	}

@@ -4,21 +4,28 @@ import { t } from '../../base/localize.ts';
 import { addedErrorsInWords } from '../../config/lint/added-errors.ts';
 import { auditLoggingRecipe } from '../../config/recipes/audit-logging.ts';
 import { findIssuerProblem, oidcRecipe, whyNoOidc } from '../../config/recipes/oidc.ts';
-import { applyRecipe, type Recipe, type RecipeFile } from '../../config/recipes/recipe.ts';
+import {
+	applyRecipe,
+	readApiServer,
+	type ApiServer,
+	type Recipe,
+	type RecipeFile,
+} from '../../config/recipes/recipe.ts';
 import type { App } from '../app.ts';
+import { readPatchFiles } from '../kubeadm/patch-files.ts';
 import { writeUri } from '../write-uri.ts';
 import { besideUri, demandDocument, exists } from './documents.ts';
-import { applyAndShow, prepareEdits, readKubeadmDocument } from './kubeadm-document.ts';
+import { applyAndShow, prepareEdits, readKubeadmDocument, type KubeadmDocument } from './kubeadm-document.ts';
 
 /** Adds the flags, the volumes and a policy to a kubeadm file, by default the active one. */
-export async function addAuditLogging(_app: App, source?: unknown): Promise<void> {
-	await addRecipe(await demandDocument(source), auditLoggingRecipe());
+export async function addAuditLogging(app: App, source?: unknown): Promise<void> {
+	await addRecipe(app, await demandDocument(source), auditLoggingRecipe());
 }
 
 /** Asks for the provider, and adds its flags to a kubeadm file, by default the active one. */
-export async function addOidc(_app: App, source?: unknown): Promise<void> {
+export async function addOidc(app: App, source?: unknown): Promise<void> {
 	const document = await demandDocument(source);
-	const refusal = whyNoOidc(readKubeadmDocument(document).cluster);
+	const refusal = whyNoOidc(await readServer(app, readKubeadmDocument(document)));
 	if (refusal !== undefined) {
 		void window.showInformationMessage(refusal);
 		return;
@@ -40,7 +47,7 @@ export async function addOidc(_app: App, source?: unknown): Promise<void> {
 		ignoreFocusOut: true,
 		validateInput: text => (text.trim() === '' ? t('Enter the client ID.') : undefined),
 	});
-	if (clientId !== undefined && (await addRecipe(document, oidcRecipe(issuerUrl.trim(), clientId.trim())))) {
+	if (clientId !== undefined && (await addRecipe(app, document, oidcRecipe(issuerUrl.trim(), clientId.trim())))) {
 		void window.showInformationMessage(
 			t(
 				'Users of this provider have no permissions until you bind a role. If it has a private CA, also set oidc-ca-file.',
@@ -49,13 +56,18 @@ export async function addOidc(_app: App, source?: unknown): Promise<void> {
 	}
 }
 
+async function readServer(app: App, { document, file, cluster }: KubeadmDocument): Promise<ApiServer> {
+	return readApiServer(cluster, file, await readPatchFiles(app, document, file));
+}
+
 /** Whether the document was changed. */
-async function addRecipe(document: TextDocument, recipe: Recipe): Promise<boolean> {
+async function addRecipe(app: App, document: TextDocument, recipe: Recipe): Promise<boolean> {
 	const read = readKubeadmDocument(document);
-	const change = applyRecipe(recipe, read.cluster);
+	const server = await readServer(app, read);
+	const change = applyRecipe(recipe, server);
 	if (!change) {
 		void window.showInformationMessage(
-			t('This file already sets {0}.', recipe.parts.map(({ flag }) => flag).join(', ')),
+			t('This configuration already sets {0}.', recipe.parts.map(({ flag }) => flag).join(', ')),
 		);
 		return false;
 	}
@@ -65,12 +77,20 @@ async function addRecipe(document: TextDocument, recipe: Recipe): Promise<boolea
 	}
 	if (document.isUntitled && change.files.length > 0) {
 		const saved = await askToSave(document, change.files);
-		return saved !== undefined && addRecipe(await demandDocument(saved), recipe);
+		return saved !== undefined && addRecipe(app, await demandDocument(saved), recipe);
 	}
 	for (const file of change.files) {
 		await createBeside(document, file);
 	}
 	await applyAndShow(read, edits);
+	if (server.unknownPatches !== undefined) {
+		void window.showWarningMessage(
+			t(
+				'Quorum could not apply the patches in {0}. Check that they do not set the same flags or volumes.',
+				server.unknownPatches,
+			),
+		);
+	}
 	return true;
 }
 

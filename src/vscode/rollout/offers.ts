@@ -4,8 +4,9 @@ import { findControlPlaneStarts } from '../../config/editor/control-plane-starts
 import { auditLoggingRecipe } from '../../config/recipes/audit-logging.ts';
 import { whyNoOidc } from '../../config/recipes/oidc.ts';
 import { findOwnCluster } from '../../config/recipes/own-cluster.ts';
-import { setsFlag } from '../../config/recipes/recipe.ts';
+import { hasRecipe, readApiServer } from '../../config/recipes/recipe.ts';
 import type { App } from '../app.ts';
+import { readPatchFiles } from '../kubeadm/patch-files.ts';
 
 const kubeletHead = /^(?:apiVersion:.*\r?\n)?kind: *["']?KubeletConfiguration\b/m;
 
@@ -23,7 +24,7 @@ export async function listRolloutLenses({ editing }: App, document: TextDocument
 
 /** The recipes that the file lacks. The lightbulb has them on two lines only, so that elsewhere it still means a problem. */
 export async function listRecipeActions(
-	{ editing }: App,
+	app: App,
 	document: TextDocument,
 	range: Range,
 	only: CodeActionKind | undefined,
@@ -31,11 +32,12 @@ export async function listRecipeActions(
 	const isAsked = only
 		? only.contains(CodeActionKind.Refactor)
 		: /^(?:apiServer:|kind: *["']?ClusterConfiguration\b)/.test(document.lineAt(range.start).text);
-	const file = isAsked ? await editing.understood.of(document) : undefined;
+	const file = isAsked ? await app.editing.understood.of(document) : undefined;
 	const cluster = file && findOwnCluster(file);
 	if (!cluster) {
 		return [];
 	}
+	const server = readApiServer(cluster, file, await readPatchFiles(app, document, file));
 	const toAction = (title: string, command: string): CodeAction => {
 		const action = new CodeAction(title, CodeActionKind.Refactor);
 		action.command = { title, command, arguments: [document.uri] };
@@ -43,9 +45,7 @@ export async function listRecipeActions(
 	};
 	const audit = auditLoggingRecipe();
 	return [
-		...(audit.parts.every(({ flag }) => setsFlag(cluster, flag))
-			? []
-			: [toAction(audit.title, 'quorum.addAuditLogging')]),
-		...(whyNoOidc(cluster) === undefined ? [toAction(t('Add OIDC Authentication…'), 'quorum.addOidc')] : []),
+		...(hasRecipe(audit, server) ? [] : [toAction(audit.title, 'quorum.addAuditLogging')]),
+		...(whyNoOidc(server) === undefined ? [toAction(t('Add OIDC Authentication…'), 'quorum.addOidc')] : []),
 	];
 }

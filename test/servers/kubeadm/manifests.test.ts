@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { hasControlPlane, renderControlPlanes } from '../../../src/config/kubeadm/render.ts';
-import type { RenderedComponent } from '../../../src/config/kubeadm/rendered.ts';
 import { lint } from '../../../src/config/lint/lint.ts';
 import { parseFile } from '../../../src/config/parse/index.ts';
 import { findingsOf } from '../../../src/engine/report.ts';
 import { compareWithPods } from '../../../src/kubernetes/analysis/compare-with-pods.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 import { options } from '../../unit/config/lint-of.ts';
+import { readRows } from './manifest-rows.ts';
 import { basesFor, listReleases } from './oracle.ts';
 import { runPhases } from './run-phases.ts';
 import { variations } from './variations.ts';
@@ -73,42 +73,6 @@ const toFiles = patches =>
 		text: typeof value === 'string' ? value : JSON.stringify(value),
 	}));
 
-/** What only the node or the release of kubeadm knows. Any other unknown value is a difference. */
-const unknown = /<(?:node address|loopback address|node name|patch)>/g;
-
-function linesOfManifest(text: string): string[] {
-	const { containers, volumes } = parse(text).spec;
-	const [{ image, command, env = [], volumeMounts, ports = [], ...container }] = containers;
-	const probes = ['startup', 'liveness', 'readiness'].flatMap(name => {
-		const { scheme, host = 'node', port, path } = container[`${name}Probe`]?.httpGet ?? {};
-		const number = ports.find(each => each.name === port)?.containerPort ?? port;
-		return path ? `${name} ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${number}${path}` : [];
-	});
-	const mounts = volumeMounts.map(({ name, mountPath, readOnly = false }) =>
-		[name, volumes.find(each => each.name === name).hostPath.path, mountPath, readOnly].join(' '),
-	);
-	return [
-		image,
-		...command,
-		...env.map(({ name, value = '', valueFrom }) => `${name}=${valueFrom ? '<valueFrom>' : value}`),
-		...probes,
-		...mounts,
-	];
-}
-
-function linesOfModel({ name, image, flags, environment, probes, volumes }: RenderedComponent, root: string): string[] {
-	return [
-		image.value,
-		name,
-		...flags.map(flag => `--${flag.name}=${flag.value}`),
-		...environment.map(variable => `${variable.name}=${variable.value}`),
-		...probes.map(probe => `${probe.name} ${probe.value}`),
-		...volumes
-			.filter(({ isOptional, hostPath }) => !isOptional || existsSync(join(root, hostPath)))
-			.map(volume => [volume.name, volume.hostPath, volume.mountPath, volume.isReadOnly].join(' ')),
-	];
-}
-
 async function compare(
 	kubeadm: string,
 	text: string,
@@ -138,11 +102,7 @@ async function compare(
 	const changes = rendering.controlPlanes.flatMap(each => compareWithPods(each, pods)).map(node => node.changes);
 	assert.deepEqual({ changes, text }, { changes: [[]], text });
 	for (const component of components) {
-		const real = linesOfManifest(readFileSync(join(manifests, `${component.name}.yaml`), 'utf8'));
-		const model = linesOfModel(component, root).map((line, index) => {
-			const parts = line.split(unknown).map(part => part.replace(/[^\w ]/g, '\\$&'));
-			return new RegExp(`^${parts.join('[^,=/]+')}$`).test(real[index] ?? '') ? real[index] : line;
-		});
+		const { real, model } = readRows(component, root);
 		assert.deepEqual({ lines: model, text }, { lines: real, text });
 	}
 }

@@ -5,7 +5,7 @@ import { problemAt, rootOf, type Site } from '../../analysis/config-tree.ts';
 import { readWithPatches, type Configuration } from '../../kubeadm/configuration.ts';
 import { canHideFields } from '../../kubeadm/value.ts';
 import { folderOf } from '../../parse/document.ts';
-import { applyPatches, buildPatchedPods } from '../../patches/apply-patches.ts';
+import { buildPatchedPods, findPatched } from '../../patches/apply-patches.ts';
 import { readComponents } from '../../schema/read-components.ts';
 import { describeKeeping, keepSettingsFix, listCommon } from '../../upgrade/keep-settings.ts';
 import { describeKeepingField, findLostFields, readKubeletFields } from '../../upgrade/kubelet-settings.ts';
@@ -68,7 +68,7 @@ function judgePod(root: Site, configuration: Configuration, documents: readonly 
 }
 
 function judgeKubelet(root: Site, configuration: Configuration): Problem[] {
-	const patched = applyPatches(configuration).find(({ target }) => target === 'kubeletconfiguration');
+	const patched = findPatched(configuration, 'kubeletconfiguration');
 	const kept = patched ? patched.result && rootOf(patched.result) : configuration.kubelet;
 	// Without this document, the settings of the cluster are only in its ConfigMap.
 	const lost = kept && !canHideFields(kept) ? findLostFields(root, readKubeletFields(kept)) : [];

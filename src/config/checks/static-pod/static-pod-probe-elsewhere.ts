@@ -5,7 +5,7 @@ import { parseUrl } from '../../../base/formats/url.ts';
 import { t } from '../../../base/localize.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { effectiveComponents, type EffectiveComponent } from '../../kubeadm/effective-components.ts';
-import type { Probes } from '../../kubeadm/probes.ts';
+import { findMainProbe, type Probe } from '../../kubeadm/probes.ts';
 import { knownText } from '../../kubeadm/value.ts';
 import { type Component, settingOf } from '../../schema/components.ts';
 import { switchOf } from '../../analysis/go-scalar.ts';
@@ -22,7 +22,7 @@ export default configCheck({
 			if (component.name === 'etcd') {
 				yield* judgeEtcd(component);
 			} else if (component.pod) {
-				yield* judgeKubeadmProbes(component, component.pod.probes);
+				yield* judgeKubeadmProbes(component, findMainProbe(component.pod.probes));
 			} else {
 				yield* judgePorts(component);
 			}
@@ -57,7 +57,7 @@ function* judgeEtcd(process: EffectiveComponent): Generator<Problem> {
 		}
 	}
 	const setting = settingOf(process, 'listen-metrics-urls');
-	if (setting && process.pod?.probes.scheme === 'https' && !asksAll) {
+	if (setting && findMainProbe(process.pod?.probes ?? [])?.scheme === 'https' && !asksAll) {
 		yield problemAt(setting.site, t('kubeadm probes the first URL, where etcd requires a client certificate.'), {
 			remedy: t('Put {0} first.', 'http://127.0.0.1:2381'),
 		});
@@ -81,10 +81,10 @@ function* judgePorts(component: Component): Generator<Problem> {
 }
 
 /** kubeadm does not take the address of its probes from the flags. */
-function* judgeKubeadmProbes(component: Component, probes: Probes): Generator<Problem> {
+function* judgeKubeadmProbes(component: Component, probe: Probe | undefined): Generator<Problem> {
 	const { name } = component;
 	const port = settingOf(component, 'secure-port');
-	const probedPort = knownText(probes.port);
+	const probedPort = knownText(probe?.port);
 	if (port && probedPort !== undefined && /^[1-9]\d*$/.test(port.text ?? '') && port.text !== probedPort) {
 		const remedy =
 			name === 'kube-apiserver'
@@ -94,7 +94,7 @@ function* judgeKubeadmProbes(component: Component, probes: Probes): Generator<Pr
 		yield problemAt(port.site, message, { remedy });
 	}
 	if (name === 'kube-apiserver') {
-		yield* judgeBindAddress(component, knownText(probes.host));
+		yield* judgeBindAddress(component, knownText(probe?.host));
 	}
 }
 

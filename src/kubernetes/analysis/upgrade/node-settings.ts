@@ -64,12 +64,14 @@ export function findPendingOverrides(fields: Fields, pod: KubeObject): ExtraSett
 
 export interface PodLosses {
 	readonly pod: KubeObject;
+	/** A setting of a pod that is not ready can be its fault. */
+	readonly isReady: boolean;
 	readonly settings: readonly LostSetting[];
 	/** The fields of the configuration do not show whether it has these. */
 	readonly undecided: readonly LostSetting[];
 }
 
-/** What each static pod has beyond the configuration of its cluster. A setting of a pod that fails can be its fault, and is left out. */
+/** What each static pod has beyond the configuration of its cluster. */
 export function findPodLosses(
 	{ fields }: KubeadmConfig,
 	pods: readonly KubeObject[],
@@ -83,11 +85,10 @@ export function findPodLosses(
 		);
 		return kind === 'flag' && (isSecretName(name) || items[0]?.['value'] === '' || (items.length > 1 && isListed));
 	};
-	return controlPlanePods(pods)
-		.filter(pod => conditionOf(pod, 'Ready')?.status === 'True')
-		.map(pod => {
-			const pending = findPendingOverrides(fields, pod);
-			const all = compareWith(pod, written).filter(lost => !pending.some(extra => isAbout(lost, extra)));
-			return { pod, settings: all.filter(each => !mayBeKept(each)), undecided: all.filter(mayBeKept) };
-		});
+	return controlPlanePods(pods).map(pod => {
+		const pending = findPendingOverrides(fields, pod);
+		const all = compareWith(pod, written).filter(lost => !pending.some(extra => isAbout(lost, extra)));
+		const isReady = conditionOf(pod, 'Ready')?.status === 'True';
+		return { pod, isReady, settings: all.filter(each => !mayBeKept(each)), undecided: all.filter(mayBeKept) };
+	});
 }

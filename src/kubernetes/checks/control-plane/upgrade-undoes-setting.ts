@@ -37,7 +37,9 @@ export default check({
 		}
 		const { kubeletFields } = config;
 		const all = [
-			...findPodLosses(config, pods.objects).flatMap(judgePod),
+			...findPodLosses(config, pods.objects)
+				.filter(({ isReady }) => isReady)
+				.flatMap(judgePod),
 			...machinesOf(hosts).flatMap(machine => (kubeletFields ? judgeKubelet(machine, kubeletFields) : [])),
 		];
 		for (const same of Map.groupBy(all, ({ problem }) => problem.message).values()) {

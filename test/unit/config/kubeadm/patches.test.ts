@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { findMarkedRows, findPreviewOffset } from '../../../../src/config/editor/preview-text.ts';
 import { lintTogether } from '../../../../src/config/lint/lint-together.ts';
 import { lint } from '../../../../src/config/lint/lint.ts';
 import { renderFile } from '../../../../src/config/lint/render-file.ts';
 import { parseFile } from '../../../../src/config/parse/index.ts';
 import { findingsOf } from '../../../../src/engine/report.ts';
+import { runInProcess } from '../../../support/run-in-process.ts';
+import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 import { options } from '../lint-of.ts';
 import { address, apiServer, cluster, file, init } from './files.ts';
 
@@ -153,6 +157,7 @@ describe('patches of kubeadm', () => {
 				.split('patched:\n')[1]
 				.trim()
 				.replace(/ +# "\S+yaml/g, '')
+				.replace('"(removed)"', 'hidden')
 				.split(/"\s*/)
 				.sort(),
 			[
@@ -160,10 +165,61 @@ describe('patches of kubeadm', () => {
 				'livenessProbe.failureThreshold: 20:6',
 				'livenessProbe.periodSeconds: null:7',
 				'resources.requests.memory: 1Gi:4',
+				'spec.containers[agent].env[A].name: A:8',
+				'spec.containers[agent].env[A].value: hidden:8',
 				'spec.containers[agent].image: agent:8',
 				'spec.containers[agent].name: agent:8',
 			],
 		);
+	});
+
+	it('renders each probe with its own address, and the line of the patch', () => {
+		const text = container('kube-apiserver', 'readinessProbe:', '  httpGet: {host: 127.0.0.1}');
+		const [config, ...patches] = listFiles({ 'kube-apiserver.yaml': text });
+		const preview = renderFile(config, undefined, 'text', patches);
+		assert.match(preview, /readiness: https:..127.0.0.1:6443.readyz +# "kube-apiserver.yaml:5"/);
+		assert.match(preview, /liveness: https:..10.0.0.1:6443.livez +# line/);
+	});
+
+	for (const [directory, folder] of [
+		['/etc/kubernetes/overrides/', 'overrides'],
+		['./nodes/my changes', 'nodes/my changes'],
+		['/srv/补丁', encodeURIComponent('补丁')],
+		['.', '.'],
+	]) {
+		it(`uses the folder ${directory}, also in the editor`, () => {
+			const config = { path: 'a/kubeadm.yaml', text: file(init(`patches: {directory: "${directory}"}`), cluster()) };
+			const patch = (name: string, text: string) => ({ path: posix.join('a', folder, name), text });
+			const patches = [
+				patch('etcd.yaml', `apiVersion: v1\nkind: Pod\n${container('etcd', memory)}`),
+				patch('kube-scheduler.yaml', container('scheduler', memory)),
+			];
+			assert.match(renderFile(config, undefined, 'text', patches), /resources.requests.memory: 1Gi +# "etcd.yaml:6"/);
+			const parsed = [config, ...patches].map(each => parseFile(each));
+			const relative = directory.startsWith('/') ? [] : ['warning path-not-absolute kubeadm.yaml:3'];
+			const expected = ['error kubeadm-patch-invalid kube-scheduler.yaml:3', ...relative];
+			assert.deepEqual(judge([config, ...patches]), expected);
+			assert.deepEqual(describeAll([...lintTogether(parsed, options)].flat()), expected);
+		});
+	}
+
+	it('does not take a manifest in another folder for a patch', () => {
+		const [config] = listFiles({});
+		const manifest = { path: 'a/manifests/etcd.yaml', text: container('etcd', memory) };
+		assert.doesNotMatch(renderFile(config, undefined, 'text', [manifest]), /1Gi/);
+	});
+
+	it('reads the folder of a file that is named alone', async () => {
+		const dir = makeTempDir('patches');
+		try {
+			mkdirSync(join(dir, 'my changes'));
+			writeFileSync(join(dir, 'my changes/etcd.yaml'), container('etcd', memory));
+			const text = file(init('patches:', '  # On each node.', '  directory: /srv/my changes'), cluster());
+			writeFileSync(join(dir, 'etcd.yaml'), text);
+			assert.match((await runInProcess(['lint', '--render', 'etcd.yaml'], dir)).stdout, /memory: 1Gi/);
+		} finally {
+			removeTempDir(dir);
+		}
 	});
 
 	it('renders the result with the line of the patch', () => {

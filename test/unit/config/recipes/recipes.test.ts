@@ -5,7 +5,7 @@ import { findIssuerProblem, oidcRecipe, whyNoOidc } from '../../../../src/config
 import { findOwnCluster } from '../../../../src/config/recipes/own-cluster.ts';
 import { cluster, fileOf } from '../editor/file-of.ts';
 import { findings } from '../lint-of.ts';
-import { cook } from './cook.ts';
+import { cook, serverOf } from './cook.ts';
 
 const audit = auditLoggingRecipe();
 const oidc = oidcRecipe('https://sso.corp.test/realms/ops', '1234');
@@ -117,6 +117,13 @@ describe('A recipe', () => {
 		assert.throws(() => cook(withVolume(`{${logs}, hostPath: /srv}`), audit), /"logs", which has another path/);
 	});
 
+	it('mounts a policy that the file names, and no more of its folder', () => {
+		const { text, files } = cook(withFlags({ 'audit-policy-file': '/etc/kubernetes/policy.yaml' }), audit);
+		const [{ mountPath, readOnly, pathType }] = apiServerOf(text).volumes;
+		assert.deepEqual([mountPath, readOnly, pathType, files], ['/etc/kubernetes/policy.yaml', true, 'File', []]);
+		assert.deepEqual(cook(text, audit), { text, files: [] });
+	});
+
 	it('refuses flags that a placeholder hides', () => {
 		assert.throws(() => cook(cluster('v1beta4', 'apiServer:', '  extraArgs: ${FLAGS}'), audit), /placeholder/);
 	});
@@ -126,6 +133,51 @@ describe('A recipe', () => {
 		for (const text of [kubelet, `${one}---\n${one}`, `${one}a: "b\n`]) {
 			assert.equal(findOwnCluster(fileOf(text)), undefined, text);
 		}
+	});
+});
+
+describe('A recipe for a file with patches', () => {
+	const init = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches: {directory: /srv/overrides}\n';
+	const before = `${cluster('v1beta4', 'kubernetesVersion: v1.34.3')}---\n${init}`;
+	const addFlag = (value: string) => ({
+		'overrides/kube-apiserver+json.json': JSON.stringify([{ op: 'add', path: '/spec/containers/0/command/-', value }]),
+	});
+	const mount = (name: string, mountPath: string, source: object) => ({
+		'overrides/kube-apiserver.json': JSON.stringify({
+			spec: {
+				containers: [{ name: 'kube-apiserver', volumeMounts: [{ name, mountPath }] }],
+				volumes: [{ name, ...source }],
+			},
+		}),
+	});
+
+	it('adds no flag and no volume that a patch has', () => {
+		const patches = { ...addFlag('--audit-log-path=/logs/a'), ...mount('audit-policy', '/logs', { emptyDir: {} }) };
+		const { flags, volumes } = apiServerOf(cook(before, audit, patches).text);
+		assert.deepEqual(
+			[Object.keys(flags), volumes.map(({ name }) => name)],
+			[['audit-policy-file'], ['audit-policy-2']],
+		);
+	});
+
+	it('mounts a policy that a patch names', () => {
+		const { text, files } = cook(before, audit, addFlag('--audit-policy-file=/srv/policy.yaml'));
+		const paths = apiServerOf(text).volumes.map(({ mountPath }) => mountPath);
+		assert.deepEqual([paths, files], [['/srv/policy.yaml', '/var/log/kubernetes/audit'], []]);
+	});
+
+	it('writes no log to a volume that ends with the pod', () => {
+		assert.throws(() => cook(before, audit, mount('logs', '/var/log', { emptyDir: {} })), /"logs"/);
+	});
+
+	it('adds no OIDC flags beside an authentication file of a patch', () => {
+		assert.match(whyNoOidc(serverOf(before, addFlag('--authentication-config=/a.yaml'))), /authentication-config/);
+		assert.equal(whyNoOidc(serverOf(before, addFlag('--v=2'))), undefined);
+	});
+
+	it('knows when it has not seen the patches', () => {
+		const unknown = [{}, addFlag('--v=2')].map(patches => serverOf(before, patches).unknownPatches);
+		assert.deepEqual(unknown, ['/srv/overrides', undefined]);
 	});
 });
 
@@ -146,7 +198,7 @@ describe('The policy of the recipe for audit logging', () => {
 
 describe('The recipe for OIDC', () => {
 	it('is not for a file with an issuer or an authentication file', () => {
-		const why = (flags: Record<string, string>) => whyNoOidc(findOwnCluster(fileOf(withFlags(flags))));
+		const why = (flags: Record<string, string>) => whyNoOidc(serverOf(withFlags(flags)));
 		assert.equal(why({ profiling: 'false' }), undefined);
 		assert.match(why({ 'oidc-issuer-url': 'https://a.test' }), /already sets oidc-issuer-url/);
 		assert.match(why({ 'authentication-config': '/etc/kubernetes/pki/a.yaml' }), /Add the issuer to that file/);
