@@ -71,11 +71,11 @@ export function parseExtraPath(path: string): ExtraPath | undefined {
 	return component === undefined ? undefined : { component, list, rest };
 }
 
-/** The fixed fields that differ between a file and the ConfigMap. A file without a version keeps that of the cluster. */
-export function listFixedChanges(inFile: Fields, inCluster: Fields): string[] {
+/** What kubeadm fills in. A file without a version keeps that of the cluster. */
+export function listDefaultFields(versionOfCluster: string): Fields {
 	const usual = readConfiguration([], {});
-	const defaults: Fields = {
-		kubernetesVersion: inCluster['kubernetesVersion'] ?? '',
+	return {
+		kubernetesVersion: versionOfCluster,
 		clusterName: usual.clusterName.text,
 		imageRepository: usual.imageRepository.text,
 		certificatesDir: usual.certificatesDir.text,
@@ -89,6 +89,11 @@ export function listFixedChanges(inFile: Fields, inCluster: Fields): string[] {
 		'dns.disabled': 'false',
 		'proxy.disabled': 'false',
 	};
+}
+
+/** The fixed fields that differ between a file and the ConfigMap. */
+export function listFixedChanges(inFile: Fields, inCluster: Fields): string[] {
+	const defaults = listDefaultFields(inCluster['kubernetesVersion'] ?? '');
 	return Object.keys({ ...inFile, ...inCluster }).filter(path => {
 		const [wanted = '', present = ''] = [inFile, inCluster].map(fields => fields[path] ?? defaults[path]);
 		const isKnown = !isPlaceholder(wanted) && !isVersionLabel(wanted) && !isMasked(wanted) && !isMasked(present);

@@ -36,6 +36,18 @@ const topicsOfFields: readonly (readonly [RegExp, Topic])[] = [
 	[/^etcd\.external\./, 'etcd'],
 ];
 
+/** Why no rollout changes a field of a ClusterConfiguration. Undefined if it covers the field. */
+export function whyFieldIsFixed(key: string): string | undefined {
+	const [, topic = 'other'] = topicsOfFields.find(([fields]) => fields.test(key)) ?? [];
+	return covered.test(key) ? undefined : explain(topic);
+}
+
+/** Why no rollout changes a flag, or a field of the kubelet. `reviewEdits` judges those whose effect stays in the cluster. */
+export function whySettingIsFixed(component: string, key: string): string | undefined {
+	const topic = findTopic(component, key);
+	return topic && topic !== 'lasting' && topic !== 'tokens' ? explain(topic) : undefined;
+}
+
 /** Both texts are as kubeadm prints them, with all defaults. Throws `ExpectedError` for a difference that no rollout can make. */
 export function refuseFixedFields(old: string, wanted: string): void {
 	const [before, after] = [readSettings(old, ''), readSettings(wanted, '')];
@@ -43,14 +55,13 @@ export function refuseFixedFields(old: string, wanted: string): void {
 		key => !covered.test(key) && !isSame(before.get(key), after.get(key)),
 	);
 	const lines = changed.map(key => {
-		const [, topic = 'other'] = topicsOfFields.find(([fields]) => fields.test(key)) ?? [];
 		const difference = t(
 			'{0} is {1} in the file and {2} in the cluster.',
 			key,
 			show(after.get(key)),
 			show(before.get(key)),
 		);
-		return `${difference} ${explain(topic)}`;
+		return `${difference} ${whyFieldIsFixed(key)}`;
 	});
 	if (lines.length > 0) {
 		throw new ExpectedError([t('This cannot be rolled out. No changes were made.'), ...lines].join('\n'));
@@ -94,11 +105,10 @@ export function allowChanges(
 		({ key, reason }) => reason !== 'missed' || (isDerived(key) ? followsFlags : !skipped.includes(key)),
 	);
 	for (const { key, to } of changes) {
-		const topic = findTopic(component, key);
-		// `reviewEdits` refuses these, unless they return to the value that the cluster has used.
-		if (topic && topic !== 'lasting' && topic !== 'tokens') {
+		const reason = whySettingIsFixed(component, key);
+		if (reason !== undefined) {
 			const refusal = t('A rollout cannot change {0} of {1} on {2}.', key, component, host);
-			throw new ExpectedError(`${refusal} ${explain(topic)}`);
+			throw new ExpectedError(`${refusal} ${reason}`);
 		}
 		if (to && hasPlaceholder(to)) {
 			throw new ExpectedError(t('{0} of {1} has a placeholder. Enter the real value.', key, component));

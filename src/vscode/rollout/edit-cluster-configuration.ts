@@ -8,6 +8,7 @@ import { chooseContext } from '../kubernetes/choose-context.ts';
 import { readWithProgress } from '../objects/read-cluster.ts';
 import { nameConfigurationFile, writeConfigurationFile } from './configuration-file.ts';
 import { openUntitled } from './documents.ts';
+import { rememberConfigMaps } from './known-configurations.ts';
 import { tieToContext } from './ties.ts';
 
 const configMaps = {
@@ -32,6 +33,7 @@ export async function editClusterConfiguration(app: App, context?: unknown): Pro
 	const text = writeConfigurationFile(name, listing.objects);
 	const document = await openUntitled(nameConfigurationFile(name));
 	await tieToContext(app, document.uri, entry);
+	rememberConfigMaps(app, entry.key, name, listing.objects);
 	const start = new Position(0, 0);
 	const edit = new WorkspaceEdit();
 	edit.insert(document.uri, start, text);

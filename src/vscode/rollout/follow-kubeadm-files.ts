@@ -11,18 +11,22 @@ export const followKubeadmFiles = memoize((app: App) => app.editing.own(register
 
 function register(app: App): Disposable {
 	const loadOffers = () => import('./offers.ts');
-	showButtons();
+	const follow = (): void => {
+		showButtons();
+		if (isKubeadmFile(window.activeTextEditor?.document)) {
+			startMarkers(app).catch(error => app.log.bug(error));
+		}
+	};
+	follow();
 	return Disposable.from(
-		window.onDidChangeActiveTextEditor(showButtons),
+		window.onDidChangeActiveTextEditor(follow),
 		// Also fires for a new language mode.
-		workspace.onDidOpenTextDocument(showButtons),
-		workspace.onDidChangeTextDocument(
-			({ document }) => document === window.activeTextEditor?.document && showButtons(),
-		),
+		workspace.onDidOpenTextDocument(follow),
+		workspace.onDidChangeTextDocument(({ document }) => document === window.activeTextEditor?.document && follow()),
 		workspace.onDidSaveTextDocument(saved => void followSave(app, saved).catch(error => app.log.bug(error))),
 		languages.registerCodeLensProvider(yaml, {
 			provideCodeLenses: async document =>
-				listKinds(document).length > 0 ? (await loadOffers()).listRolloutLenses(app, document) : [],
+				isKubeadmFile(document) ? (await loadOffers()).listRolloutLenses(app, document) : [],
 		}),
 		languages.registerCodeActionsProvider(
 			yaml,
@@ -35,6 +39,15 @@ function register(app: App): Disposable {
 			{ providedCodeActionKinds: [CodeActionKind.Refactor] },
 		),
 	);
+}
+
+const startMarkers = memoize(async (app: App) => {
+	const { DifferenceMarkers } = await import('./difference-markers.ts');
+	app.editing.own(new DifferenceMarkers(app, isKubeadmFile));
+});
+
+function isKubeadmFile(document: TextDocument | undefined): boolean {
+	return listKinds(document).length > 0;
 }
 
 /** `Cluster` and `Kubelet`, for the configurations in a file of the user. It reads the text, so a half-typed line changes nothing. */
@@ -53,7 +66,7 @@ function showButtons(): void {
 async function followSave(app: App, saved: TextDocument): Promise<void> {
 	// VS Code empties an untitled document right after it has saved it as a file.
 	const drafts = workspace.textDocuments
-		.filter(document => document.isUntitled && listKinds(document).length > 0)
+		.filter(document => document.isUntitled && isKubeadmFile(document))
 		.map(document => ({ uri: document.uri, text: document.getText() }));
 	if (drafts.length > 0) {
 		await (await import('./ties.ts')).inheritTie(app, saved, drafts);

@@ -3,7 +3,9 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { ensureKubernetes } from '../../../scripts/setup/kubernetes.mjs';
+import { parseFile } from '../../../src/config/parse/index.ts';
 import { localShell } from '../../../src/host/node/shell.ts';
+import { listFileDifferences, readPresent } from '../../../src/operations/rollout/file-differences.ts';
 import { readKubeadmFile } from '../../../src/operations/rollout/kubeadm-file.ts';
 import { listNotes } from '../../../src/operations/rollout/notes.ts';
 import { compareConfigurations } from '../../../src/operations/run/rollout/compare-configurations.ts';
@@ -11,6 +13,7 @@ import { Beside } from '../../../src/operations/run/rollout/copy-files.ts';
 import { mergeNode } from '../../../src/operations/run/rollout/merge-node.ts';
 import { Kubeadm } from '../../../src/operations/run/rollout/render.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
+import { toConfigMaps } from '../../unit/operations/rollout/config-maps.ts';
 
 const base = { apiVersion: 'kubeadm.k8s.io/v1beta4', kind: 'ClusterConfiguration', kubernetesVersion: 'v1.34.3' };
 const kubeletBase = { apiVersion: 'kubelet.config.k8s.io/v1beta1', kind: 'KubeletConfiguration' };
@@ -74,6 +77,48 @@ describe('The difference that a rollout applies to the files of a node', functio
 	after(() => {
 		process.env['PATH'] = PATH;
 		removeTempDir(dir);
+	});
+
+	it('is refused for exactly the files that get a warning in the editor', async () => {
+		const own = { networking: { podSubnet: '10.244.0.0/16' }, controlPlaneEndpoint: 'api.test:6443' };
+		await install(own, { maxPods: 110 });
+		// As kubeadm uploads it: with its defaults, and without the socket of a node.
+		present.kubelet = stringify({ ...parse(readFileSync(pathOf('kubelet'), 'utf8')), containerRuntimeEndpoint: '' });
+		const stored = readPresent(toConfigMaps(present.cluster, present.kubelet));
+		const edits = [
+			{},
+			{ kubernetesVersion: undefined, clusterName: 'kubernetes', certificateValidityPeriod: '8760h' },
+			{ kubernetesVersion: 'v1.34.4' },
+			{ controlPlaneEndpoint: 'api.test' },
+			{ controlPlaneEndpoint: undefined },
+			{ networking: undefined },
+			{ networking: { ...own.networking, serviceSubnet: '10.100.0.0/16' } },
+			{ imageRepository: 'mirror.test' },
+			{ dns: { disabled: false }, etcd: { local: { dataDir: '/var/lib/etcd' } } },
+			{ etcd: { local: { serverCertSANs: ['a.test'] } } },
+			{ etcd: { local: args({ 'data-dir': '/srv/etcd' }) } },
+			{ etcd: { local: args({ 'data-dir': '/var/lib/etcd', 'snapshot-count': '5000' }) } },
+			{ apiServer: args({ 'secure-port': '6443', profiling: 'false' }) },
+			{ apiServer: args({ 'secure-port': '443' }) },
+			{ controllerManager: args({ 'node-cidr-mask-size': '25' }) },
+		].map(each => ({ ...base, ...own, ...each }));
+		const ofKubelet = [
+			{ maxPods: 50 },
+			{ cgroupDriver: 'systemd' },
+			{ cgroupDriver: 'cgroupfs' },
+			{ clusterDomain: 'a.test' },
+		];
+		const [warned, refused] = [[], []];
+		for (const document of [...edits, ...ofKubelet.map(each => ({ ...kubeletBase, ...each }))]) {
+			const differences = listFileDifferences(parseFile({ path: 'kubeadm.yaml', text: stringify(document) }), stored);
+			if (differences.some(({ refusal }) => refusal)) warned.push(document);
+			await merge([document]).catch(error => {
+				assert.match(error.message, /cannot be rolled out|rollout cannot change/);
+				refused.push(document);
+			});
+		}
+		assert.deepEqual(warned, refused);
+		assert.equal(refused.length, 11);
 	});
 
 	const volume = (name: string) => ({
