@@ -8,9 +8,9 @@ const scalar = v.union([text, number, flag]);
 export type PlainValue = PlainScalar | readonly PlainValue[] | { readonly [key: string]: PlainValue };
 const value: v.GenericSchema<PlainValue> = v.lazy(() => v.union([scalar, v.array(value), v.record(text, value)]));
 
-/** Lines that cause a syntax error: a Markdown code fence, or a comment with `//`. */
+/** Lines that cause a syntax error: a Markdown code fence, a comment with `//`, a tab, or no space after a colon. */
 export type StrayText = Infer<typeof stray>;
-const stray = v.picklist(['fence', 'comment']);
+export const stray = v.picklist(['fence', 'comment', 'tab', 'colon']);
 
 export type NewDocument = Infer<typeof newDocument>;
 const newDocument = v.object({ apiVersion: text, kind: text });
@@ -48,7 +48,7 @@ const edit = v.variant('kind', [
 	v.object({ kind: v.literal('removeDash'), ...site }),
 	/** Adds the `---` that is missing before the document. */
 	v.object({ kind: v.literal('insertSeparator'), document: text }),
-	/** Repairs all such lines of the file. The only edit for a file with syntax errors. */
+	/** Repairs such lines of the file. The only edit for a file with syntax errors. */
 	v.object({ kind: v.literal('repairLines'), document: text, stray }),
 	/** Converts a map of names to a list of `{name, value}`, or back. */
 	v.object({ kind: v.literal('reshape'), ...site, to: v.picklist(['map', 'list']) }),

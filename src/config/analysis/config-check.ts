@@ -9,6 +9,7 @@ import type { Outcome, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { compareVersions, minorOf } from '../../base/version.ts';
 import { hasOpenVersion, kubernetesIn } from './kubernetes-in.ts';
+import { withFixAsRemedy } from './suggestion.ts';
 
 /** Other documents that a rule can read. */
 export interface Surroundings {
@@ -31,11 +32,13 @@ export interface ConfigRule {
 	/** It judges each setting alone, so it also gets those that a template can leave out. */
 	readonly readsBranches?: true;
 	readonly comparesFiles?: true;
+	/** `remedy` only describes valid values, so a problem with a corrected value gets that value as its remedy. */
+	readonly fixIsRemedy?: true;
 	each(root: Site, around: Surroundings): Iterable<Outcome>;
 }
 
 /** Creates a check that judges documents one by one, like most rules for files. */
-export function configCheck({ kinds, wholes, readsBranches, each: rule, ...about }: ConfigRule): Check {
+export function configCheck({ kinds, wholes, readsBranches, fixIsRemedy, each: rule, ...about }: ConfigRule): Check {
 	const each: Ask = readsBranches ? (root, around) => rule(rootOf(includeBranches(root.document)), around) : rule;
 	return check({
 		...about,
@@ -57,7 +60,7 @@ export function configCheck({ kinds, wholes, readsBranches, each: rule, ...about
 					continue;
 				}
 				for (const outcome of judge(each, input, readsBranches === true)) {
-					yield outcome;
+					yield fixIsRemedy && 'message' in outcome ? withFixAsRemedy(outcome) : outcome;
 				}
 			}
 		},

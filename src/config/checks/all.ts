@@ -76,6 +76,7 @@ export { default as etcdAdvertiseMissing } from './etcd/etcd-advertise-missing.t
 export { default as etcdCertificateWithoutKey } from './etcd/etcd-certificate-without-key.ts';
 export { default as etcdClientAuthOff } from './etcd/etcd-client-auth-off.ts';
 export { default as etcdCompactionInvalid } from './etcd-flags/etcd-compaction-invalid.ts';
+export { default as etcdConfigFileNotYaml } from './etcd-flags/etcd-config-file-not-yaml.ts';
 export { default as etcdDataDirTemporary } from './etcd/etcd-data-dir-temporary.ts';
 export { default as etcdDiscoveryConflict } from './etcd/etcd-discovery-conflict.ts';
 export { default as etcdEndpointDoubtful } from './etcd/etcd-endpoint-doubtful.ts';
@@ -101,6 +102,7 @@ export { default as etcdMetricsExposed } from './etcd/etcd-metrics-exposed.ts';
 export { default as etcdPlainHttp } from './etcd/etcd-plain-http.ts';
 export { default as etcdQuotaDoubtful } from './etcd-flags/etcd-quota-doubtful.ts';
 export { default as etcdRequestSizeLarge } from './etcd-flags/etcd-request-size-large.ts';
+export { default as etcdServiceUnreachable } from './etcd/etcd-service-unreachable.ts';
 export { default as etcdSnapshotCountUnusual } from './etcd-flags/etcd-snapshot-count-unusual.ts';
 export { default as etcdTimeouts } from './etcd-flags/etcd-timeouts.ts';
 export { default as etcdTlsVersions } from './etcd/etcd-tls-versions.ts';

@@ -11,6 +11,7 @@ import { positionIn } from '../parse/location.ts';
 import { isOlder } from '../schema/kubeadm-migration.ts';
 import type { ChangeContext } from './added-errors.ts';
 import { whyNotReadable } from './reading-release.ts';
+import { whyApiUnread } from './unread-api.ts';
 
 export type GuardedEdits = { readonly edits: readonly TextEdit[] } | { readonly refusal: string };
 
@@ -105,7 +106,9 @@ function whyUncertain(
 		const bundle = file.configs.filter(each => each.bundle === document.bundle);
 		const documents = configDocumentsOf({ files: [file, ...others] });
 		return (
-			whyIncomplete(yaml, bundle, file) ?? whyNotReadable(newApi, bundle, file, targetsOf(document, documents, targets))
+			whyIncomplete(yaml, bundle, file) ??
+			whyApiUnread(file, yaml.toFile({ start: 0, end: yaml.text.length })) ??
+			whyNotReadable(newApi, bundle, file, targetsOf(document, documents, targets))
 		);
 	}
 	return reshaping.includes(edit.kind) && 'path' in edit ? whyValueOpen(edit.path, document, yaml, file) : undefined;

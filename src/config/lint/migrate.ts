@@ -1,14 +1,13 @@
 import { t } from '../../base/localize.ts';
 import { defaultSettings } from '../../engine/check.ts';
 import { isWhole, targetsOf } from '../analysis/config-check.ts';
-import { findConfigSigns } from '../analysis/config-signs.ts';
 import { configDocumentsOf, parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
-import { positionIn } from '../parse/location.ts';
 import { migrationOf, newestApi, type Migration } from '../schema/kubeadm-migration.ts';
 import { kubeadmApis } from '../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../schema/targets.ts';
 import { addedErrors, addedErrorsInWords, changeOf, nearestFiles, type ChangeContext } from './added-errors.ts';
 import { findLine, guardedEdits } from './fix-guard.ts';
+import { whyApiUnread } from './unread-api.ts';
 
 /** Target version of a migration. */
 export const newestKubeadmApi = 'kubeadm.k8s.io/v1beta4';
@@ -75,25 +74,12 @@ export function migrateFile(
 			);
 		}
 	}
-	const unread = findUnreadApi(file);
+	const unread = whyApiUnread(file);
 	if (unread !== undefined && refusals.length === 0) {
-		refusals.push(t('Quorum cannot read the configuration in line {0}. Change it by hand.', unread));
+		refusals.push(unread);
 	}
 	const all = [...new Set([...refusals, ...limits])];
 	return { text: file.source.text, to: written, refusals: all, ...(refusals.length > 0 && { isRefused: true }) };
-}
-
-/** The line of an old API version that belongs to no document, as in a program or in a template that was skipped. */
-function findUnreadApi({ source, documents, configs }: ParsedFile): number | undefined {
-	const lineOf = (offset: number): number => positionIn(source, offset).line;
-	const old = findConfigSigns(source.text).filter(({ start }) =>
-		/^\S+\s*\S{0,2}kubeadm\.k8s\.io\/v1beta[123]\b/.test(source.text.slice(start, start + 60)),
-	);
-	const known = new Set(configs.filter(({ apiVersion }) => /\/v1\w+$/.test(apiVersion)).map(({ id }) => id));
-	const read = (old.length === 0 ? [] : documents)
-		.filter(({ id }) => known.has(id))
-		.map(document => lineOf(document.find(['apiVersion'], 'key').start));
-	return old.map(({ start }) => lineOf(start)).find(line => !read.includes(line));
 }
 
 /** The migrated file, or the reason against it. */

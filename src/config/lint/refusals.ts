@@ -30,6 +30,7 @@ const byProgram: readonly CheckId[] = [
 	'config/etcd-advertise-missing',
 	'config/etcd-certificate-without-key',
 	'config/etcd-compaction-invalid',
+	'config/etcd-config-file-not-yaml',
 	'config/etcd-discovery-conflict',
 	'config/etcd-feature-gate-unknown',
 	'config/etcd-flag-unknown',

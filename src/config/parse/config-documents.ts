@@ -1,7 +1,10 @@
+import { memoize } from '../../base/memoize.ts';
 import { nearest } from '../../base/nearest.ts';
 import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
 import { rootOf } from '../analysis/config-tree.ts';
 import { hasPatchType, mayBePatch } from '../analysis/patch-names.ts';
+import { findConfigFile } from '../schema/etcd/etcd-config-file.ts';
+import { findPatchedApi } from '../schema/kind-patches.ts';
 import { readComponents } from '../schema/read-components.ts';
 import { isConditional } from './embedded/parse-template.ts';
 import type { ManifestSet } from './manifest-set.ts';
@@ -14,8 +17,18 @@ import { isRancherConfig, isStaticPodPath } from '../analysis/relevance.ts';
 
 /** Creates the fact `documents` from all files that configure a control plane. */
 export function configDocumentsOf(set: ManifestSet): ConfigDocument[] {
-	return set.files.flatMap(file => file.configs);
+	const documents = set.files.flatMap(file => file.configs);
+	const named = documents
+		.filter(({ kind }) => /^(?:etcd-unit|static-pod|compose)$/.test(kind))
+		.flatMap(document => readComponents(rootOf(document)))
+		.flatMap(process => (process.name === 'etcd' && findConfigFile(process, documents)) || []);
+	const isUnrecognized = (each: ConfigDocument): boolean => each.kind === 'other/' && each.root.kind === 'map';
+	const configs = new Set(named.filter(isUnrecognized));
+	return configs.size === 0 ? documents : documents.map(each => (configs.has(each) ? asEtcdConfig(each) : each));
 }
+
+/** A file that etcd is started with is its configuration, also if too few of its keys show that. */
+const asEtcdConfig = memoize((document: ConfigDocument): ConfigDocument => ({ ...document, kind: 'etcd-config' }));
 
 /** Context of a document. */
 export interface Standing {
@@ -27,7 +40,15 @@ export interface Standing {
 	/** The errors are those of the document that contains it. */
 	readonly isInInvalid: boolean;
 	/** Set if it is a part of another document. */
-	readonly part?: { readonly kind?: string; readonly kubernetes?: string };
+	readonly part?: PartStanding;
+}
+
+/** What the surrounding document says about an embedded one. */
+export interface PartStanding {
+	/** Set if its kind is not in its text. */
+	readonly kind?: string;
+	readonly kubernetes?: string;
+	readonly isKindPatch?: true;
 }
 
 /** Workloads, with the kind for documents that contain a control-plane component. */
@@ -48,7 +69,8 @@ export function configDocumentOf(
 	{ bundle, folder, errors, part, isOursByText, isInInvalid }: Standing,
 ): ConfigDocument {
 	const name = readKindName(root, folder);
-	const apiVersion = readApiVersion(root, name);
+	const patchedApi = part?.isKindPatch && findPatchedApi(name, part.kubernetes);
+	const apiVersion = readApiVersion(root, name) || (patchedApi ?? '');
 	const document = (kind: string, node: ConfigNode): ConfigDocument => ({
 		id,
 		kind,

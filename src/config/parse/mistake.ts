@@ -131,7 +131,10 @@ function withoutKey(lines: readonly Line[], index: number): SyntaxError[] {
 		return at(t('remove the character after the colon.'));
 	}
 	const key = /^(?:- +)*[\w./-]+(?:(:)(?!\/\/)|[ =]|$)/.exec(text);
-	return !key ? [] : at(key[1] ? t('a space is missing after the colon.') : t('a colon is missing after the key.'));
+	if (key?.[1]) {
+		return at(t('a space is missing after the colon.')).map(error => ({ ...error, stray: 'colon' }));
+	}
+	return key ? at(t('a colon is missing after the key.')) : [];
 }
 
 /** The line whose indentation does not fit: that of the error or next to it, or one that the error is nested in. */

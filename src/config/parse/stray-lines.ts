@@ -4,13 +4,15 @@ import { errorAt, type SyntaxError } from './yaml/go-yaml-errors.ts';
 import type { Range } from './source.ts';
 import { spanAt, spansOf } from './yaml/yaml-spans.ts';
 
-const patterns: Readonly<Record<StrayText, RegExp>> = {
+type StrayLine = Extract<StrayText, 'fence' | 'comment'>;
+
+const patterns: Readonly<Record<StrayLine, RegExp>> = {
 	fence: /^(\uFEFF? {0,3})(?:`{3,}|~{3,})[\w -]{0,40}$/gm,
 	comment: /^(\uFEFF?[ \t]*)\/\/.*/gm,
 };
 
 /** Lines that came with a copy from Markdown, or comments of another language. Not those in the text of a value. */
-export function findStrayLines(text: string, stray: StrayText): Range[] {
+export function findStrayLines(text: string, stray: StrayLine): Range[] {
 	const found = [...text.matchAll(patterns[stray])].map(({ 0: line, 1: indent = '', index }) => ({
 		start: index + indent.length,
 		end: index + line.length,
@@ -32,7 +34,7 @@ export function findCommentError(text: string): SyntaxError | undefined {
 	return toError(text, 'comment', message);
 }
 
-function toError(text: string, stray: StrayText, message: string): SyntaxError | undefined {
+function toError(text: string, stray: StrayLine, message: string): SyntaxError | undefined {
 	const [line] = findStrayLines(text, stray);
 	return line && { ...errorAt(line.start, message, line.end - line.start), stray };
 }

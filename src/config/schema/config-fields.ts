@@ -1,4 +1,5 @@
 import { memoize } from '../../base/memoize.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
 import { apiServerTables } from './api-server-fields.ts';
 import { clusterApiTables } from './cluster-api/cluster-api-fields.ts';
 import data from './data/config-fields.json' with { type: 'json' };
@@ -36,6 +37,21 @@ export function apiVersionsOf(group: string, kind: string): readonly string[] {
 export function shapeOf(apiVersion: string, kind: string): FieldShapes | undefined {
 	const fields = tables[apiVersion]?.[kind];
 	return fields && withTypeFields(fields);
+}
+
+/** Whether the version of a Kubernetes API is a variable, or is chosen by another program. */
+export function isOpenApi(apiVersion: string): boolean {
+	return /^kube[\w.]+\/.*[${<@]/.test(apiVersion);
+}
+
+/** The fields that a document is checked against. An open API version has those of the newest one. */
+export function shapeToCheck({
+	apiVersion,
+	kind,
+}: Pick<ConfigDocument, 'apiVersion' | 'kind'>): FieldShapes | undefined {
+	const name = kind.split('/')[1] ?? '';
+	const newest = isOpenApi(apiVersion) ? knownApiVersions.findLast(version => shapeOf(version, name)) : undefined;
+	return shapeOf(newest ?? apiVersion, name);
 }
 
 const withTypeFields = memoize((fields: FieldShapes): FieldShapes => ({

@@ -1,8 +1,8 @@
-import { entriesOf, itemSites, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, rootOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { plainInt } from '../analysis/go-scalar.ts';
 import { parseQuantity } from '../../base/formats/kubernetes-quantity.ts';
-import { fieldShape, isArgumentsShape, isListShape } from './config-fields.ts';
+import { fieldShape, isArgumentsShape, isListShape, isOpenApi } from './config-fields.ts';
 import type { FieldShape, FieldShapes } from './field-shape.ts';
 import { memoize } from '../../base/memoize.ts';
 
@@ -30,13 +30,13 @@ export function* decode(site: Site, shape: FieldShape, outer: FieldShapes = {}):
 			yield { kind: 'type', site, expected: shape };
 		}
 	} else if (isListShape(shape)) {
-		yield* decodeList(site, shape);
+		yield* decodeList(site, shape, outer);
 	} else {
 		yield* decodeMap(site, shape, outer);
 	}
 }
 
-function* decodeList(site: Site, shape: readonly [FieldShape]): Generator<Mismatch> {
+function* decodeList(site: Site, shape: readonly [FieldShape], outer: FieldShapes): Generator<Mismatch> {
 	if (site.node.kind === 'list') {
 		for (const item of itemSites(site)) {
 			yield* decode(item, shape[0]);
@@ -47,10 +47,18 @@ function* decodeList(site: Site, shape: readonly [FieldShape]): Generator<Mismat
 		!isOneArgument(site) &&
 		!site.document.kind.startsWith('kubelet/')
 	) {
-		yield { kind: 'arguments', site, expected: 'list' };
+		yield* takesArgumentMap(site)
+			? decodeMap(site, { '*': 'string' }, outer)
+			: [{ kind: 'arguments', site, expected: 'list' } as const];
 	} else {
 		yield { kind: 'type', site, expected: 'list' };
 	}
+}
+
+/** kind converts the arguments of a patch without an API version to a list. Source: its pkg/internal/patch. */
+function takesArgumentMap({ document, path }: Site): boolean {
+	const isKindPatch = document.isPart === true && !fieldAt(rootOf(document), 'apiVersion');
+	return /[eE]xtraArgs$/.test(String(path.at(-1))) && (isKindPatch || isOpenApi(document.apiVersion));
 }
 
 /** `name` and `value` without the dash before them. */

@@ -1,15 +1,6 @@
 import { isShell } from '../../base/shell/shell-words.ts';
 import { flagOfVariable } from '../../model/flags.ts';
-import {
-	entriesOf,
-	fieldAt,
-	isOpaque,
-	itemSites,
-	scalarOf,
-	sitesAt,
-	textAt,
-	type Site,
-} from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, isOpaque, itemSites, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
 import { readCommandLine } from '../parse/command-line.ts';
 import { kubernetesComponents } from './flags/kubernetes-flags.ts';
 import {
@@ -42,7 +33,7 @@ export function ofPod(root: Site): Read[] {
 	return containerSites(root).flatMap(container => {
 		const items = ['command', 'args'].flatMap(key => argumentItems(container, key));
 		const started = componentNames.find(name => wordsAfter(items, name));
-		const isImage = items.length === 0 && /(?:^|\/)etcd(?::|@|$)/.test(textAt(container, 'image') ?? '');
+		const isImage = items.length === 0 && isEtcdImage(fieldAt(container, 'image'));
 		const name =
 			started ??
 			(label === textAt(container, 'name') ? componentNames.find(each => each === label) : undefined) ??
@@ -50,6 +41,11 @@ export function ofPod(root: Site): Read[] {
 			(isImage && etcdVariables(fieldAt(container, 'env')).length > 1 ? 'etcd' : undefined);
 		return name === undefined ? [] : [ofContainer(name, container, items, started === undefined, root)];
 	});
+}
+
+/** The tag and the registry can be variables. */
+function isEtcdImage(image: Site | undefined): boolean {
+	return image?.node.kind === 'scalar' && /(?:^|[/}]|:-)etcd(?:[:@]|\}?$)/.test(image.node.text);
 }
 
 function argumentItems(container: Site, key: string): Site[] {
@@ -105,23 +101,48 @@ export function ofCompose(root: Site): Read[] {
 		const words = wordsAfter(items, 'etcd');
 		const image = fieldAt(service, 'image');
 		const variables = etcdVariables(fieldAt(service, 'environment')).filter(isFilled);
-		const isImage = /(?:^|\/)etcd(?::|@|$)/.test(scalarOf(image)?.text ?? '');
-		return words || (isImage && variables.length > 1)
-			? [
-					{
-						...partial('etcd', 'environment', root, variables),
-						...(image && { versionSite: image }),
-						...(words && {
-							...commandOf('etcd', words),
-							settings: [...variables, ...commandOf('etcd', words).settings],
-						}),
-						// The scripts of other images add settings.
-						isPartial: !words || !isImage || fieldAt(service, 'env_file') !== undefined,
-						home: command?.path ?? service.path,
-					},
-				]
-			: [];
+		const isImage = isEtcdImage(image);
+		// With another command, the image can run etcdctl.
+		const isStarted = isImage
+			? items.length === 0 || variables.length > 1
+			: isOpaque(image) && variables.some(isListening);
+		if (!words && !isStarted) {
+			return [];
+		}
+		const { settings, others } = commandOf('etcd', words ?? []);
+		return [
+			{
+				...partial('etcd', 'environment', root, [...variables, ...settings]),
+				service,
+				...(image && { versionSite: image }),
+				others,
+				// The scripts of other images add settings.
+				isPartial: !words || !isImage || hasOuterSettings(service, [...variables, ...settings]),
+				home: command?.path ?? service.path,
+			},
+		];
 	});
+}
+
+/** Clients of etcd have variables with the same prefix, but not these. */
+function isListening({ flag }: Setting): boolean {
+	return flag === 'listen-client-urls' || flag === 'advertise-client-urls';
+}
+
+/** Whether a service of Compose gets settings that are not in its text. */
+export function hasOuterSettings(service: Site, settings: readonly Setting[]): boolean {
+	const words = ['entrypoint', 'command'].flatMap(key => sitesAt(service, [key]).flatMap(wordsOf));
+	const variables = [fieldAt(service, 'environment'), ...itemSites(fieldAt(service, 'environment') ?? service)];
+	const command = fieldAt(service, 'command');
+	const isOpen = (site: Site | undefined): boolean =>
+		site?.node.kind === 'scalar' && isOpaque(site) && !site.node.text.includes('=');
+	return (
+		['env_file', 'extends'].some(key => fieldAt(service, key)) ||
+		settings.some(isConfigFile) ||
+		variables.some(isOpen) ||
+		(command !== undefined && isOpaque(command) && wordsOf(command).length === 0) ||
+		hasHiddenSettings('etcd', service, words)
+	);
 }
 
 /** `ETCD_…` variables in a map or a list. */

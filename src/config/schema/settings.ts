@@ -16,6 +16,8 @@ export interface Component {
 		'kubeadm' | 'static-pod' | 'config-file' | 'etcd-config' | 'systemd-unit' | 'environment' | 'arguments';
 	readonly root: Site;
 	readonly container?: Site;
+	/** In a Compose file. */
+	readonly service?: Site;
 	/** Missing if unknown. */
 	readonly version?: Version;
 	readonly versionSite?: Site;
@@ -82,7 +84,9 @@ export function wordsAfter(items: readonly Site[], program: string): readonly Si
 
 /** The words of a command that is a list or one string. */
 export function wordsOf(command: Site): readonly Site[] {
-	const words = splitWords(scalarOf(command)?.text ?? '').map(({ text }, index) => wordSite(command, { index, text }));
+	// A variable stays in its word. The expression of a template can have spaces, and hide any words.
+	const isOpen = isPlaceholder(textOf(command).replace(/\$\{[^\s{}]*\}|\$\w+/g, 'v'));
+	const words = splitWords(isOpen ? '' : textOf(command)).map(({ text }, index) => wordSite(command, { index, text }));
 	return [...itemSites(command), ...words];
 }
 
@@ -101,7 +105,7 @@ export function commandOf(component: string, words: readonly Site[]): Command {
 	return {
 		settings: flags.flatMap(({ flag, written, value, index, isApart }): Setting[] => {
 			const word = words[index];
-			const isGap = isOpaque(word) || (isApart && isOpaque(words[index + 1]));
+			const isGap = isOpaque(word) || (isApart && isOpaque(words[index + 1])) || isPlaceholder(value ?? '');
 			return word
 				? [
 						{
@@ -150,7 +154,7 @@ export function itemSetting(item: Site): Setting[] {
 						// K3s and RKE2 add to their own value with `+=` and `-=`.
 						flag: flagName(item.document.kind === 'k3s' ? name.replace(/[+-]$/, '') : name),
 						written,
-						...(scalarOf(item) && value !== undefined && { text: value }),
+						...(scalarOf(item) && value !== undefined && !isPlaceholder(value) && { text: value }),
 						isWord: true,
 						...place,
 					},

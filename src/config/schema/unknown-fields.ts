@@ -1,5 +1,5 @@
 import type { Site } from '../analysis/config-tree.ts';
-import { knownApiVersions, shapeAt, shapeOf } from './config-fields.ts';
+import { isOpenApi, knownApiVersions, shapeAt, shapeOf, shapeToCheck } from './config-fields.ts';
 import { talos } from './document-shape.ts';
 import type { FieldShapes } from './field-shape.ts';
 import { mismatchesOf } from './decode.ts';
@@ -16,10 +16,7 @@ export interface UnknownField {
 export function* unknownFieldsOf(root: Site): Generator<UnknownField> {
 	const { apiVersion, kind: group } = root.document;
 	const kind = group.split('/')[1] ?? '';
-	// With a variable for the version, a field is unknown if no version has it.
-	const isOpen = /^kube[\w.]+\/.*[${<@]/.test(apiVersion);
-	const newest = isOpen ? knownApiVersions.findLast(version => shapeOf(version, kind)) : undefined;
-	const shape = shapeOf(newest ?? apiVersion, kind) ?? (group === 'talos' ? talos : undefined);
+	const shape = shapeToCheck(root.document) ?? (group === 'talos' ? talos : undefined);
 	for (const mismatch of shape ? mismatchesOf(root, shape) : []) {
 		// `$patch` and similar fields are directives for Kustomize.
 		if (mismatch.kind === 'unknown' && !mismatch.name.startsWith('$')) {
@@ -28,11 +25,14 @@ export function* unknownFieldsOf(root: Site): Generator<UnknownField> {
 			if (root.document.isPart && name === 'metadata' && site.path.length === 1) {
 				continue;
 			}
-			const elsewhere = knownApiVersions.filter(version => shapeAt(shapeOf(version, kind), site.path) !== undefined);
-			if (isOpen && elsewhere.length > 0) {
+			// A section among the arguments has a path that this version allows.
+			const others = shapeAt(shape, site.path) === undefined ? knownApiVersions : [];
+			const elsewhere = others.filter(version => shapeAt(shapeOf(version, kind), site.path) !== undefined);
+			// With an open version, a field is unknown if no version has it.
+			if (isOpenApi(apiVersion) && elsewhere.length > 0) {
 				continue;
 			}
-			yield { site, name, known, ...(elsewhere.length > 0 && !elsewhere.includes(apiVersion) && { elsewhere }) };
+			yield { site, name, known, ...(elsewhere.length > 0 && { elsewhere }) };
 		}
 	}
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { stray } from '../fix.ts';
 import { flag, schemaOf, text, texts, textsByName, type Infer } from '../../base/schema.ts';
 import { certificate } from '../values.ts';
 import { path } from '../yaml-path.ts';
@@ -84,8 +85,8 @@ export const configDocument = v.object({
 	errors: texts,
 	/** `errors` are those of the document that contains this one. */
 	isInInvalid: v.exactOptional(v.literal(true)),
-	/** The cause of the first error, if it is a line that does not belong in the file. */
-	stray: v.exactOptional(v.picklist(['fence', 'comment'])),
+	/** The cause of the first error, if it is one that a quick fix repairs. */
+	stray: v.exactOptional(stray),
 	/** The `---` before it is missing: programs read it and the previous one as one document. */
 	lacksSeparator: v.exactOptional(v.literal(true)),
 	/** Embedded in a document of another program, which sets the kind and missing fields. */

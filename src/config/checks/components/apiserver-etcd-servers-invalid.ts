@@ -19,6 +19,7 @@ export default configCheck({
 	// Source: EtcdOptions.Validate of k8s.io/apiserver.
 	severity: 'error',
 	kinds: apiServerKinds,
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const server of effectiveComponents(root, around, 'kube-apiserver')) {
 			const servers = settingOf(server, 'etcd-servers');

@@ -20,7 +20,7 @@ const notNeeded = ['audit-log-path', 'log-file', 'debug-socket-path', 'write-con
 export default configCheck({
 	id: 'config/apiserver-file-unmounted',
 	title: 'File of a control plane component is not mounted, or is read-only',
-	remedy: 'Mount the host directory at the same path. A volume for audit logs must be writable.',
+	remedy: 'Mount the host directory at the same path.',
 	severity: 'error',
 	kinds: ['static-pod', 'kubeadm/ClusterConfiguration'],
 	*each(root, around) {
@@ -73,6 +73,7 @@ function* judgeAuditLog(server: Component, mounts: readonly Site[], section: str
 				'The API server cannot write its audit log to {0} because this volume is read-only. It does not start.',
 				log.text,
 			),
+			{ remedy: t('Make this volume mount writable.') },
 		);
 	}
 	if (section && !holder && !log.text.startsWith('/dev/')) {
@@ -81,6 +82,7 @@ function* judgeAuditLog(server: Component, mounts: readonly Site[], section: str
 			t('{0} is not in a mounted volume, so the audit log is lost with the container.', log.text),
 			{
 				severity: 'info',
+				remedy: t('Mount a writable host directory at that path.'),
 				fix: addExtraVolumeFix(server.root, section, log.flag, log.text),
 			},
 		);

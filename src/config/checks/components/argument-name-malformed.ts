@@ -14,6 +14,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/'],
 	readsBranches: true,
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const { settings } of componentsOf(root, around)) {
 			for (const { written: name, nameSite, namePart, isWord } of settings) {

@@ -13,6 +13,7 @@ export default configCheck({
 	remedy: 'Use --flag=value, with an equals sign.',
 	severity: 'error',
 	kinds: ['static-pod', 'workload', 'etcd-unit', 'component-unit'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			for (const site of component.others) {

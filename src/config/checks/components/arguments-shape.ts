@@ -1,7 +1,7 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
-import { shapeOf } from '../../schema/config-fields.ts';
+import { shapeToCheck } from '../../schema/config-fields.ts';
 import { mismatchesOf } from '../../schema/decode.ts';
 
 /** v1beta4 changed arguments from a map to a list, so that flags can be repeated. Each version reads only its own format. */
@@ -13,7 +13,7 @@ export default configCheck({
 	kinds: ['kubeadm/', 'cluster-api/'],
 	readsBranches: true,
 	*each(root) {
-		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
+		const shape = shapeToCheck(root.document);
 		for (const mismatch of shape ? mismatchesOf(root, shape) : []) {
 			if (mismatch.kind === 'arguments') {
 				const { site, expected } = mismatch;

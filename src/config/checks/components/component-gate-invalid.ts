@@ -1,9 +1,10 @@
 import type { Fix } from '../../../model/fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { deleteFix, entriesOf, problemAt, type Site } from '../../analysis/config-tree.ts';
+import { deleteFix, entriesOf, problemAt, renameFix, type Site } from '../../analysis/config-tree.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component } from '../../schema/components.ts';
 import { flagFix, removeSetting } from '../../schema/fixes/setting-fix.ts';
 import { hasGate, kubernetesGate, kubernetesGateNames, stageOf } from '../../schema/flags/kubernetes-gates.ts';
@@ -77,11 +78,9 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 			gate,
 			kubernetesGateNames.filter(name => hasGate(name, minor)),
 		);
-		const message =
-			meant === undefined
-				? t('Kubernetes has no feature gate "{0}".', gate)
-				: t('Kubernetes has no feature gate "{0}". Did you mean "{1}"?', gate, meant);
-		return asUnknown(at(message, adviseOnUnknownName(gate, meant)), gap, isTypo(gate, meant));
+		const fix = meant === undefined ? undefined : renameGate({ gate, value, site, part }, meant, component);
+		const problem = at(t('Kubernetes has no feature gate "{0}".', gate), adviseOnUnknownName(gate, meant));
+		return withSuggestion(asUnknown({ ...problem, ...(fix && { fix }) }, gap, isTypo(gate, meant)), meant);
 	}
 	const { removed, stages, components } = known;
 	const removal =
@@ -115,6 +114,16 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 	return isLocked && goBoolean(value) !== Boolean(isOn)
 		? asUnknown(at(t('Kubernetes 1.{0} does not let you change the feature gate "{1}".', minor, gate)), gap)
 		: undefined;
+}
+
+function renameGate({ gate, site, part }: Gate, meant: string, component: Component): Fix | undefined {
+	const title = t('Rename to "{0}"', meant);
+	const setting = settingOf(component, 'feature-gates');
+	if (!setting || gatesIn(setting).some(each => each.gate === meant)) {
+		return undefined;
+	}
+	const renamed = setting.text?.replace(/[^\s,:=]+/g, word => (word === gate ? meant : word));
+	return part === 'key' ? renameFix(title, site, meant) : flagFix(title, component, setting, setting.flag, renamed);
 }
 
 function findNextRemoval({ gate, site, part }: Gate, component: Component): Problem | undefined {

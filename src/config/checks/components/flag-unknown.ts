@@ -5,6 +5,7 @@ import type { Fix } from '../../../model/fix.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { guessFlag } from '../../schema/flags/flag-guess.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { componentKinds, componentsOf, minorVersionOf, type Component } from '../../schema/components.ts';
 import {
 	isIn,
@@ -95,20 +96,16 @@ function describeUnknownFlag(component: Component, setting: Setting): Problem | 
 	}
 	const dashes = /^-*/.exec(setting.written)?.[0] ?? '';
 	const remedy = adviseOnUnknownName(setting.written, meant && dashes + meant);
-	const problem =
+	const fix =
 		meant === undefined
-			? problemAtName(setting, t('{0} has no flag "{1}".', component.name, flag), undefined, remedy)
-			: problemAtName(
-					setting,
-					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
-					automaticIfOnly(
-						isTypo(flag, meant) && isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
-						flagFix(t('Rename to "{0}"', meant), component, setting, meant),
-						component.name,
-					),
-					remedy,
+			? undefined
+			: automaticIfOnly(
+					isTypo(flag, meant) && isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
+					flagFix(t('Rename to "{0}"', meant), component, setting, meant),
+					component.name,
 				);
-	return asUnknown(problem, gapOf(component), isTypo(flag, meant));
+	const problem = problemAtName(setting, t('{0} has no flag "{1}".', component.name, flag), fix, remedy);
+	return withSuggestion(asUnknown(problem, gapOf(component), isTypo(flag, meant)), meant);
 }
 
 function problemAtName(setting: Setting, message: string, fix: Fix | undefined, remedy: string | undefined): Problem {

@@ -1,8 +1,10 @@
 import { automaticIfOnly } from '../../analysis/automatic-fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { fieldsOf, problemAt, scalarOf } from '../../analysis/config-tree.ts';
+import { fieldsOf, itemSites, problemAt, scalarOf, setFix } from '../../analysis/config-tree.ts';
+import { switchOf } from '../../analysis/go-scalar.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import type { Problem } from '../../../model/finding.ts';
 import type { Fix } from '../../../model/fix.ts';
 import { convertToDuration } from '../../schema/etcd/etcd-units.ts';
@@ -26,10 +28,11 @@ import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 export default configCheck({
 	id: 'config/flag-value-invalid',
 	title: 'Flag value of a Kubernetes component is invalid',
-	remedy: 'Use a value that this version supports.',
+	remedy: 'Correct the value.',
 	severity: 'error',
 	kinds: [...componentKinds, 'kubelet/', 'kubeproxy/'],
 	readsBranches: true,
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			const minor = minorVersionOf(component);
@@ -54,7 +57,7 @@ export default configCheck({
 					resourceProblem(setting.flag, text) ??
 					(isField && /^0s?$/.test(text) ? undefined : rangeProblem(flag, text, minor));
 				if (message !== undefined) {
-					const fix = fixDuration(component, setting, text);
+					const fix = setting.isField ? undefined : fixValue(component, setting, text);
 					yield problemAt(site, message, { fix, ...(isUnvalidated(setting.flag, minor) && { severity: 'warning' }) });
 				} else {
 					yield* unknownItems(component, setting, text);
@@ -64,9 +67,14 @@ export default configCheck({
 	},
 });
 
-function fixDuration(component: Component, setting: Setting, text: string): Fix | undefined {
-	const isDuration = !setting.isField && kubernetesFlag(component.name, setting.flag)?.type === 'duration';
-	const meant = isDuration && typeProblem('duration', text) !== undefined ? convertToDuration(text) : undefined;
+function fixValue(component: Component, setting: Setting, text: string): Fix | undefined {
+	const type = kubernetesFlag(component.name, setting.flag)?.type;
+	const isOn = type === 'bool' ? switchOf(text) : undefined;
+	if (isOn !== undefined) {
+		return flagFix(t('Use "{0}"', String(isOn)), component, setting, setting.flag, String(isOn));
+	}
+	const meant =
+		type === 'duration' && typeProblem('duration', text) !== undefined ? convertToDuration(text) : undefined;
 	return meant && automaticIfOnly(meant.isExact, flagFix(meant.title, component, setting, setting.flag, meant.value));
 }
 
@@ -111,7 +119,7 @@ function* unknownItems(component: Component, setting: Setting, text: string): Ge
 		// OpenShift SDN reads the configuration of kube-proxy with a proxy of its own.
 		const isOfOpenShift = setting.flag === 'proxy-mode' && item.startsWith('unidling+');
 		if (!allowed.includes(item) && item !== '' && !isOfWindows && !isOfOpenShift) {
-			yield describeUnknownItem(component, setting, text, item, allowed);
+			yield describeUnknownItem(component, setting, item, allowed);
 		}
 	}
 }
@@ -119,22 +127,14 @@ function* unknownItems(component: Component, setting: Setting, text: string): Ge
 function describeUnknownItem(
 	component: Component,
 	setting: Setting,
-	text: string,
 	item: string,
 	allowed: readonly string[],
 ): Problem {
 	const { name } = component;
 	const gap = gapOf(component);
 	const meant = nearest(item, allowed);
-	const whole = meant === undefined ? undefined : text.replace(item, meant);
-	const message =
-		meant === undefined
-			? t('{0} does not support "{1}" in "{2}".', name, item, setting.flag)
-			: t('{0} does not support "{1}" in "{2}". Did you mean "{3}"?', name, item, setting.flag, meant);
-	const fix =
-		whole === undefined || setting.isField
-			? undefined
-			: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
+	const message = t('{0} does not support "{1}" in "{2}".', name, item, setting.flag);
+	const fix = meant === undefined ? undefined : fixItem(component, setting, item, meant);
 	const advisable = allowed.filter(value => value !== '' && value !== 'AlwaysAllow');
 	const choices = allowed.length <= maxListed ? t('Use one of: {0}.', advisable.join(', ')) : undefined;
 	const found = problemAt(setting.site, message, {
@@ -143,5 +143,19 @@ function describeUnknownItem(
 	});
 	// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
 	const isStable = setting.isField && gap?.kind === 'unversioned';
-	return asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
+	return withSuggestion(asUnknown(found, isStable ? undefined : gap, isTypo(item, meant)), meant);
+}
+
+/** Corrects one item of a list or one key of a map, in a flag or in a field. */
+function fixItem(component: Component, setting: Setting, item: string, meant: string): Fix | undefined {
+	const { text = '', flag, site, isField } = setting;
+	// A minus disables a controller.
+	const correct = (each: string): string =>
+		each.replace(/[^\s,<=]+/g, word => (word === item || word === `-${item}` ? word.replace(item, meant) : word));
+	if (!isField) {
+		const whole = correct(text);
+		return whole === text ? undefined : flagFix(t('Use "{0}"', whole), component, setting, flag, whole);
+	}
+	const own = [site, ...itemSites(site)].find(each => scalarOf(each)?.text === item);
+	return own && setFix(t('Use "{0}"', meant), own, meant);
 }

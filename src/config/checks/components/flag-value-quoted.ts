@@ -12,6 +12,7 @@ export default configCheck({
 	remedy: 'Remove the quotes, or put them around the whole item.',
 	severity: 'error',
 	kinds: [...componentKinds, 'etcd-config'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			for (const setting of component.settings.filter(({ text }) => isQuoted(text))) {

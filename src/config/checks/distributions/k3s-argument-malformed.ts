@@ -11,6 +11,7 @@ export default configCheck({
 	// Source: the documentation of K3s, "Customized Flags for Kubernetes Processes".
 	severity: 'error',
 	kinds: ['k3s'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const list of fieldsOf(root).filter(({ key }) => /-arg\+?$/.test(key))) {
 			for (const item of itemSites(list).flatMap(entriesOf)) {

@@ -1,7 +1,8 @@
 import { configCheck } from '../../analysis/config-check.ts';
-import { entriesOf, problemAt, renameFix, type Site } from '../../analysis/config-tree.ts';
+import { entriesOf, problemAt, renameFix, scalarOf, setFix, type Site } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { k3sEtcdSettings, k3sSettings } from '../../schema/k3s-settings.ts';
 import { rancherWordsOf } from '../../schema/read-processes.ts';
 import { commandOf } from '../../schema/settings.ts';
@@ -29,12 +30,10 @@ export default configCheck({
 			const meant = k3sSettings.includes(name) ? undefined : nearest(name, free, isOfEtcd ? undefined : 2);
 			// Newer releases have settings that are not in this list.
 			if (meant !== undefined || (isOfEtcd && !k3sEtcdSettings.includes(name))) {
-				const message =
-					meant === undefined
-						? t('K3s has no setting "{0}".', name)
-						: t('K3s has no setting "{0}". Did you mean "{1}"?', name, meant);
+				const message = t('K3s has no setting "{0}".', name);
 				const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
-				yield problemAt(entry, message, { part: 'key', fix, remedy: meant && adviseOnUnknownName(name, meant) });
+				const remedy = meant && adviseOnUnknownName(name, meant);
+				yield withSuggestion(problemAt(entry, message, { part: 'key', fix, remedy }), meant);
 			}
 		}
 	},
@@ -46,9 +45,12 @@ function* judgeFlags(root: Site): Generator<Outcome> {
 		const name = written.replace(/^-+/, '');
 		const meant = name.length === 1 || k3sSettings.includes(name) ? undefined : nearest(name, k3sSettings, 2);
 		if (meant !== undefined) {
-			yield problemAt(site, t('K3s has no setting "{0}". Did you mean "{1}"?', written, `--${meant}`), {
-				remedy: t('Correct the flag. With an unknown flag on its command line, the service does not start.'),
+			const word = scalarOf(site)?.text.replace(name, meant);
+			const problem = problemAt(site, t('K3s has no setting "{0}". The service does not start.', written), {
+				fix: word === undefined ? undefined : setFix(t('Rename to "{0}"', `--${meant}`), site, word),
+				remedy: adviseOnUnknownName(written, `--${meant}`),
 			});
+			yield withSuggestion(problem, `--${meant}`);
 		}
 	}
 }

@@ -13,10 +13,11 @@ const words: readonly { readonly path: readonly string[]; readonly known: readon
 export default configCheck({
 	id: 'config/kind-cluster-invalid',
 	title: 'kind cluster configuration is invalid',
-	remedy: 'Use the values that kind supports, and an odd number of control plane nodes.',
+	remedy: 'Use one of these values.',
 	// Source: pkg/internal/apis/config/validate.go of kind.
 	severity: 'error',
 	kinds: ['kind/Cluster'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const { path, known } of words) {
 			for (const site of sitesAt(root, path).flatMap(each => scalarOf(each) ?? [])) {
@@ -37,7 +38,7 @@ export default configCheck({
 				planes.length / 2 - 1,
 				planes.length - 1,
 			);
-			yield problemAt(last, message, { severity: 'info' });
+			yield problemAt(last, message, { severity: 'info', remedy: t('Use an odd number of control plane nodes.') });
 		}
 	},
 });

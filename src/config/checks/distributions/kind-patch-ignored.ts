@@ -1,16 +1,9 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import { deleteFix, fieldAt, problemAt, scalarOf, setFix } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
-import { parseVersion, type Version } from '../../../base/version.ts';
 import { t } from '../../../base/localize.ts';
-
-const kinds = [
-	'ClusterConfiguration',
-	'InitConfiguration',
-	'JoinConfiguration',
-	'KubeletConfiguration',
-	'KubeProxyConfiguration',
-];
+import { withSuggestion } from '../../analysis/suggestion.ts';
+import { generatedKinds, listGeneratedApis } from '../../schema/kind-patches.ts';
 
 /** kind applies a patch to generated documents with the same kind and API version. If none matches, the patch is ignored. */
 export default configCheck({
@@ -27,17 +20,17 @@ export default configCheck({
 		if (!isPart || !kind || root.document.isUnfinished) {
 			return;
 		}
-		if (!kinds.includes(kind.text)) {
-			const meant = nearest(kind.text, kinds);
-			const message =
-				meant === undefined
-					? t('kind does not generate a document of the kind "{0}".', kind.text)
-					: t('kind does not generate a document of the kind "{0}". Did you mean {1}?', kind.text, meant);
-			const fix = meant === undefined ? undefined : setFix(t('Use "{0}"', meant), kind, meant);
-			yield problemAt(kind, message, { severity: 'error', fix });
+		if (!generatedKinds.includes(kind.text)) {
+			const meant = nearest(kind.text, generatedKinds);
+			const problem = problemAt(kind, t('kind does not generate a document of the kind "{0}".', kind.text), {
+				severity: 'error',
+				fix: meant === undefined ? undefined : setFix(t('Use "{0}"', meant), kind, meant),
+				remedy: t('Use one of: {0}.', generatedKinds.join(', ')),
+			});
+			yield withSuggestion(problem, meant);
 		}
 		const site = fieldAt(root, 'apiVersion');
-		const written = writtenFor(parseVersion(kubernetes ?? targets.kubernetes ?? ''));
+		const written = listGeneratedApis(kubernetes ?? targets.kubernetes);
 		if (site && apiVersion.startsWith('kubeadm.k8s.io/') && !written.includes(apiVersion)) {
 			yield problemAt(site, t('For this Kubernetes version, kind generates {0}.', written.join(', ')), {
 				fix: deleteFix(t('Remove "{0}"', 'apiVersion'), site),
@@ -45,11 +38,3 @@ export default configCheck({
 		}
 	},
 });
-
-/** API versions that kind generates for a Kubernetes version; all current ones if it is not known. */
-function writtenFor(version: Version | undefined): string[] {
-	const names = !version
-		? ['v1beta2', 'v1beta3', 'v1beta4']
-		: [version.minor < 23 ? 'v1beta2' : version.minor < 36 ? 'v1beta3' : 'v1beta4'];
-	return names.map(name => `kubeadm.k8s.io/${name}`);
-}

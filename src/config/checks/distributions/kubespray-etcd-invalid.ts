@@ -14,6 +14,7 @@ export default configCheck({
 	// Source: roles/validate_inventory and roles/etcd of Kubespray.
 	severity: 'error',
 	kinds: ['kubespray'],
+	fixIsRemedy: true,
 	*each(root) {
 		const type = scalarOf(fieldAt(root, 'etcd_deployment_type'));
 		const manager = scalarOf(fieldAt(root, 'container_manager'));

@@ -22,6 +22,7 @@ export default configCheck({
 	remedy: 'Use the groups kube_control_plane, kube_node, etcd and k8s_cluster.',
 	severity: 'error',
 	kinds: ['kubespray-inventory'],
+	fixIsRemedy: true,
 	*each(root) {
 		const groups = fieldAt(root, 'all', 'children') ?? root;
 		const named = entriesOf(groups).flatMap(group => [group, ...childrenOf(group)]);

@@ -6,6 +6,7 @@ import type { ConfigNode } from '../../../model/facts.ts';
 import type { Outcome, Problem, Severity } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
+import { mergeFix } from '../../schema/fixes/merge-fix.ts';
 import { isSecuritySetting } from '../../../procedures/security-settings.ts';
 
 /** Strict parsers reject duplicate keys. Others use only one of them, usually the last. */
@@ -89,7 +90,7 @@ function* duplicatesIn(site: Site, isStrict: () => boolean): Generator<Outcome> 
 /** Kinds whose programs use the last of duplicate keys. The others can refuse the file, so no value is in effect. */
 const lastValueApplies = /^(?:kubeadm\/|kubelet\/KubeletConfiguration|kubeproxy\/|static-pod|etcd-config|k3s)/;
 
-/** The fix removes the earlier entry, whose value the later one replaces. */
+/** The fix removes an earlier value, which the later one replaces, and merges sections. */
 function duplicateProblem(earlier: Site, entry: Site & { readonly key: string }, severity: Severity): Problem {
 	const { key, document } = entry;
 	// K3s appends the values of such keys.
@@ -100,7 +101,11 @@ function duplicateProblem(earlier: Site, entry: Site & { readonly key: string },
 		? t('"{0}" is already defined above. The last value is in effect.', key)
 		: t('"{0}" is already defined above.', key);
 	const mayLowerSecurity = !isReplaced && !isEqual && isSecuritySetting(earlier.path.join('.'));
-	const isRemovable = earlier.node.kind === 'scalar' && !isAppended && !mayLowerSecurity;
+	if (earlier.node.kind !== 'scalar' && !isAppended) {
+		const remedy = t('Move the content of both into one.');
+		return problemAt(entry, message, { part: 'key', severity, fix: mergeFix(earlier, entry), remedy });
+	}
+	const isRemovable = !isAppended && !mayLowerSecurity;
 	const fix = isRemovable ? deleteFix(t('Remove the earlier "{0}"', key), earlier) : undefined;
 	return problemAt(entry, message, { part: 'key', severity, fix: automaticIfSame(isReplaced || isEqual, fix) });
 }

@@ -4,7 +4,7 @@ import { fieldsOf, itemSites, problemAt, scalarOf, setFix, type Site } from '../
 import { asGoDuration, goDuration } from '../../../base/formats/go-duration.ts';
 import { t } from '../../../base/localize.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
-import { fieldShape, isListShape, shapeOf } from '../../schema/config-fields.ts';
+import { fieldShape, isListShape, shapeToCheck } from '../../schema/config-fields.ts';
 import type { FieldShape } from '../../schema/field-shape.ts';
 import { memoize } from '../../../base/memoize.ts';
 
@@ -12,13 +12,13 @@ import { memoize } from '../../../base/memoize.ts';
 export default configCheck({
 	id: 'config/duration-invalid',
 	title: 'Duration or time is invalid',
-	remedy:
-		'Use hours, minutes and seconds, for example "24h0m0s". Days are not supported. For a time, use the format 2030-01-31T12:00:00Z.',
+	remedy: 'Use the units h, m and s, for example 1h30m.',
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'cluster-api/'],
 	readsBranches: true,
+	fixIsRemedy: true,
 	*each(root, around) {
-		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
+		const shape = shapeToCheck(root.document);
 		const severity = () => (componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error');
 		for (const { site, type } of shape ? typed(root, shape) : []) {
 			const scalar = scalarOf(site);
@@ -38,7 +38,10 @@ export default configCheck({
 					severity: severity(),
 				});
 			} else if (type === 'Time' && !isTime(scalar.text)) {
-				yield problemAt(site, t('"{0}" is not a valid time.', scalar.text), { severity: severity() });
+				yield problemAt(site, t('"{0}" is not a valid time.', scalar.text), {
+					severity: severity(),
+					remedy: t('Use the format 2030-01-31T12:00:00Z.'),
+				});
 			}
 		}
 	},

@@ -3,10 +3,11 @@ import { fieldAt, problemAt, renameFix, rootOf } from '../../analysis/config-tre
 import { adviseOnStrayLines } from '../../analysis/stray-advice.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import type { Fix } from '../../../model/fix.ts';
 import { explainArgumentItem } from '../../schema/argument-item.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
-import { shapeOf } from '../../schema/config-fields.ts';
+import { shapeToCheck } from '../../schema/config-fields.ts';
 import { findRemoval, judgeRemoved } from '../../schema/flags/removed-fields.ts';
 import { findMisplacement } from '../../schema/misplaced-field.ts';
 import { findOwner, moveToOwner, nameSection } from '../../schema/owning-kind.ts';
@@ -41,7 +42,7 @@ export default configCheck({
 				yield* judgeRemoved(site, removed, around);
 				continue;
 			}
-			const { message, fix, remedy, following = [], isKnownName, isMistyped } = explain(field, around);
+			const { message, meant, fix, remedy, following = [], isKnownName, isMistyped } = explain(field, around);
 			following.forEach(key => explained.add([...site.path.slice(0, -1), key].join()));
 			// The kubelet of a Talos node can be newer than the tables.
 			const isMild =
@@ -54,7 +55,8 @@ export default configCheck({
 				severity: isMild ? 'warning' : 'error',
 				...(remedy && { remedy }),
 			});
-			yield asUnknown(problem, isMild || isKnownName ? undefined : findGap(root.document.kind, around), isMistyped);
+			const gap = isMild || isKnownName ? undefined : findGap(root.document.kind, around);
+			yield withSuggestion(asUnknown(problem, gap, isMistyped), meant);
 		}
 	},
 });
@@ -74,6 +76,7 @@ function findGap(kind: string, around: Surroundings): Gap | undefined {
 
 interface Explanation {
 	readonly message: string;
+	readonly meant?: string;
 	readonly fix?: Fix | undefined;
 	readonly remedy?: string | undefined;
 	readonly following?: readonly string[];
@@ -99,9 +102,12 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 	const meant = nearest(name, names) ?? longer[0];
 	const isTaken = meant !== undefined && fieldAt(rootOf(document), ...path.slice(0, -1), meant) !== undefined;
 	const renamed = meant !== undefined && {
-		message: t('Unknown field "{0}". Did you mean "{1}"?', name, meant),
+		message: t('Unknown field "{0}".', name),
+		meant,
 		fix: isTaken ? undefined : renameFix(t('Rename to "{0}"', meant), site, meant),
-		remedy: isTaken ? undefined : adviseOnUnknownName(name, meant),
+		remedy: isTaken
+			? t('"{0}" is already set. Move the value there, or remove this field.', meant)
+			: adviseOnUnknownName(name, meant),
 		isMistyped: isTypo(name, meant),
 	};
 	if (renamed && !isTaken && (renamed.isMistyped || (longer.length > 0 && name.length > 5))) {
@@ -117,7 +123,7 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 function explainWrongPlace(site: UnknownField['site'], name: string, around: Surroundings): Explanation | undefined {
 	const { document, path } = site;
 	const kind = document.kind.split('/')[1] ?? '';
-	const misplaced = findMisplacement(site, shapeOf(document.apiVersion, kind) ?? {});
+	const misplaced = findMisplacement(site, shapeToCheck(document) ?? {});
 	if (misplaced) {
 		return { ...misplaced, remedy: t('Move it there. It has no effect here.'), isMistyped: true };
 	}

@@ -3,6 +3,7 @@ import { configCheck } from '../../analysis/config-check.ts';
 import { fieldAt, problemAt, setFix, type Site } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { apiVersionsOf, kindsOf, knownApiVersions } from '../../schema/config-fields.ts';
 import { asUnknown, isTypo, newerGapOf } from '../../schema/coverage.ts';
 
@@ -14,6 +15,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/'],
 	wholes: true,
+	fixIsRemedy: true,
 	*each(root, around) {
 		const { apiVersion, kind } = root.document;
 		const name = kind.split('/')[1] ?? '';
@@ -34,14 +36,10 @@ export default configCheck({
 				return;
 			}
 			const version = apiVersion.split('/')[1] ?? '';
-			const message =
-				meant === undefined
-					? t('{0} has no kind "{1}".', version, name)
-					: t('{0} has no kind "{1}". Did you mean "{2}"?', version, name, meant);
-			const problem = problemAt(site, message, {
+			const problem = problemAt(site, t('{0} has no kind "{1}".', version, name), {
 				fix: meant === undefined ? undefined : setFix(t('Use "{0}"', meant), site, meant),
 			});
-			yield asUnknown(problem, newerGapOf(around), isTypo(name, meant));
+			yield withSuggestion(asUnknown(problem, newerGapOf(around), isTypo(name, meant)), meant);
 		}
 	},
 });

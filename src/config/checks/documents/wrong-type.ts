@@ -4,7 +4,7 @@ import { problemAt, setFix, type Site } from '../../analysis/config-tree.ts';
 import type { Fix } from '../../../model/fix.ts';
 import { t } from '../../../base/localize.ts';
 import { componentReaderOf } from '../../schema/component-readers.ts';
-import { shapeAt, shapeOf } from '../../schema/config-fields.ts';
+import { shapeAt, shapeToCheck } from '../../schema/config-fields.ts';
 import { mismatchesOf } from '../../schema/decode.ts';
 import { findCollectionProblem } from '../../schema/fixes/type-fixes.ts';
 
@@ -16,13 +16,14 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'cluster-api/'],
 	readsBranches: true,
+	fixIsRemedy: true,
 	*each(root, around) {
-		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
+		const shape = shapeToCheck(root.document);
 		for (const mismatch of shape ? mismatchesOf(root, shape) : []) {
 			if (mismatch.kind === 'type') {
 				const { site, expected } = mismatch;
 				const problem =
-					findCollectionProblem(site, shapeAt(shape, site.path)) ??
+					findCollectionProblem(site, expected === 'string' ? expected : shapeAt(shape, site.path)) ??
 					// These fixes only add or remove quotes.
 					problemAt(site, messageOf(expected), { fix: automaticIfOnly(true, fixOf(site, expected)) });
 				yield { ...problem, severity: componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error' };
@@ -54,7 +55,7 @@ function messageOf(expected: string): string {
 		case 'Time':
 			return t('Must be a timestamp in quotes, for example "2030-01-31T12:00:00Z".');
 		default:
-			return t('Must be a string. Put it in quotes.');
+			return t('Must be a string.');
 	}
 }
 

@@ -22,6 +22,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: flagKinds,
 	readsBranches: true,
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			yield* newerEtcd(process.version);
@@ -32,11 +33,9 @@ export default configCheck({
 					const message = messageOf(flag, process.version);
 					const meant = findMeant(process, flag);
 					const dashes = /^-*/.exec(setting.written)?.[0] ?? '';
-					const problem = problemAt(nameSite, message, {
-						part: namePart,
-						fix: fixOf(process, setting, meant),
-						remedy: adviseOnUnknownName(setting.written, meant && dashes + meant),
-					});
+					const fix = fixOf(process, setting, meant);
+					const remedy = adviseOnUnknownName(setting.written, meant && dashes + meant);
+					const problem = problemAt(nameSite, message, { part: namePart, fix, remedy });
 					yield asUnknown(problem, gapOf(process), isTypo(flag, nearest(flag, etcdFlagNames)));
 				}
 			}

@@ -16,6 +16,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['etcd-config'],
 	readsBranches: true,
+	fixIsRemedy: true,
 	*each(root) {
 		const [newest] = etcdConfigMinors.slice(-1);
 		const tls = etcdConfigKeys(newest ?? '')?.tls ?? {};
@@ -98,11 +99,17 @@ function* judgeInteger(site: Site, type: KeyType): Generator<Outcome> {
 			unit !== 'nanoseconds' && isDecimal(text),
 			setFix(t('Use {0}', Number(text)), site, Number(text)),
 		);
-		yield problemAt(site, t('This must be an integer, without quotes.'), { fix, remedy });
+		yield problemAt(site, t('This must be an integer, without quotes.'), {
+			fix,
+			remedy: unit === 'nanoseconds' ? remedy : undefined,
+		});
 	} else {
 		const meant = convertToUnit(text, unit);
 		const fix = meant && automaticIfOnly(meant.isExact, setFix(meant.title, site, Number(meant.value)));
-		yield problemAt(site, t('"{0}" is not an integer.', scalar ? text : key), { fix, remedy });
+		yield problemAt(site, t('"{0}" is not an integer.', scalar ? text : key), {
+			fix,
+			remedy: meant ? `${remedy} ${t('{0}.', meant.title)}` : remedy,
+		});
 	}
 }
 

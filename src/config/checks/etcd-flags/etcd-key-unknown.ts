@@ -4,6 +4,7 @@ import type { Outcome } from '../../../model/finding.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { minorOf, parseVersion } from '../../../base/version.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { etcdConfigKeys, etcdConfigMinors, type ConfigKeys } from '../../schema/etcd/etcd-config-keys.ts';
 import { etcdFlag, newerEtcd } from '../../schema/etcd/etcd-flags.ts';
 import { gateFix, gateOf } from '../../schema/etcd/etcd-gates.ts';
@@ -50,21 +51,19 @@ function* judge(
 		const setting = process?.settings.find(
 			({ nameSite, flag }) => flag === entry.key && nameSite.occurrence === entry.occurrence,
 		);
+		const message = t('etcd has no key "{0}" here.', entry.key);
 		if (gateOf(entry.key) !== undefined && known.has('feature-gates')) {
-			const message = t('etcd has no key "{0}" here. Did you mean "{1}"?', entry.key, 'feature-gates');
-			yield problemAt(entry, message, { part: 'key', fix: process && setting && gateFix(process, setting) });
+			const fix = process && setting && gateFix(process, setting);
+			const remedy = t('Set the feature gate {0} in "feature-gates" instead.', gateOf(entry.key) ?? '');
+			yield problemAt(entry, message, { part: 'key', fix, remedy });
 			continue;
 		}
 		const meant = free.includes(bare) ? bare : (newName(bare, free) ?? nearest(bare, free));
-		const message =
-			meant === undefined
-				? t('etcd has no key "{0}" here.', entry.key)
-				: t('etcd has no key "{0}" here. Did you mean "{1}"?', entry.key, meant);
 		const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
 		const remedy = adviseOnUnknownName(entry.key, meant);
 		// The name of a flag is not a key in any release.
 		const isMistaken = meant === bare || etcdFlag(entry.key) !== undefined || isTypo(bare, meant);
-		yield asUnknown(problemAt(entry, message, { part: 'key', fix, remedy }), gap, isMistaken);
+		yield withSuggestion(asUnknown(problemAt(entry, message, { part: 'key', fix, remedy }), gap, isMistaken), meant);
 	}
 }
 

@@ -15,6 +15,7 @@ export default configCheck({
 	// Source: etcd's contrib/systemd/etcd.service.
 	severity: 'info',
 	kinds: ['etcd-unit'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		const service = fieldAt(root, 'Service');
 		const command = service && fieldAt(service, 'ExecStart');

@@ -21,7 +21,7 @@ import { completedUrls, findMeantWord, valueProblem } from '../../schema/etcd/et
 export default configCheck({
 	id: 'config/etcd-value-invalid',
 	title: 'etcd flag value is invalid',
-	remedy: 'Use integers for bytes and milliseconds, durations such as 5s, and true or false.',
+	remedy: 'Correct the value. etcd does not start with it.',
 	severity: 'error',
 	kinds: etcdKinds,
 	readsBranches: true,
@@ -38,11 +38,8 @@ export default configCheck({
 				}
 				const problem = valueProblem(setting.flag, type, setting.text, process.version);
 				if (problem !== undefined) {
-					const remedy = remedyOf(setting, type);
-					yield problemAt(setting.site, problem, {
-						fix: fixOf(process, setting, type),
-						...(remedy !== undefined && { remedy }),
-					});
+					const fix = fixOf(process, setting, type);
+					yield problemAt(setting.site, problem, { fix, remedy: remedyOf(process, setting, type, fix) });
 				}
 			}
 		}
@@ -54,7 +51,14 @@ function isStringKey({ flag, site: { node } }: Setting): boolean {
 	return typeOfConfigKey(flag) === 'string' && node.kind === 'scalar' && node.type === 'string';
 }
 
-function remedyOf({ flag, written }: Setting, type: string): string | undefined {
+function remedyOf(process: Component, setting: Setting, type: string, fix: Fix | undefined): string | undefined {
+	const { flag, written } = setting;
+	// A word in a script has no quick fix.
+	const title = fix?.title ?? convert(process, setting, type)?.title;
+	const unit = type.includes('int') ? describeUnit(written, unitOf(flag)) : undefined;
+	if (title !== undefined) {
+		return [unit, t('{0}.', title)].filter(Boolean).join(' ');
+	}
 	if (flag === 'auto-compaction-retention') {
 		return t('Use a duration such as 24h, with the unit h, m or s. In the mode "revision", use a number of revisions.');
 	}
@@ -64,7 +68,7 @@ function remedyOf({ flag, written }: Setting, type: string): string | undefined 
 	if (type === 'string' || type.startsWith('enum:')) {
 		return t('Use one of these values.');
 	}
-	return type.includes('int') ? describeUnit(written, unitOf(flag)) : undefined;
+	return type === 'duration' ? t('Use the units h, m and s, for example 1h30m.') : unit;
 }
 
 /** The intended value, if it is clear. */

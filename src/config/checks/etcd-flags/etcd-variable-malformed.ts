@@ -10,6 +10,7 @@ export default configCheck({
 	remedy: 'Put comments on separate lines, and put a value in quotes on both sides or on neither.',
 	severity: 'warning',
 	kinds: ['etcd-environment'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const { settings } of etcdProcessesOf(root, around)) {
 			for (const { text = '', site } of settings) {

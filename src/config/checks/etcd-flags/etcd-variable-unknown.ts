@@ -2,6 +2,7 @@ import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { etcdFlag, etcdFlagNames, flagStatus } from '../../schema/etcd/etcd-flags.ts';
 import { type Component, etcdProcessesOf } from '../../schema/components.ts';
 import { flagFix, variableOf } from '../../schema/fixes/setting-fix.ts';
@@ -28,14 +29,14 @@ export default configCheck({
 				const { flag, written, nameSite, namePart } = setting;
 				const meant = nearest(flag, etcdFlagNames);
 				if (!isKnown(process, flag) && !others.has(flag) && (isOwn || meant !== undefined)) {
-					const message =
-						meant === undefined
-							? t('etcd has no environment variable "{0}".', written)
-							: t('etcd has no environment variable "{0}". Did you mean "{1}"?', written, variableOf(meant));
+					const message = t('etcd has no environment variable "{0}".', written);
 					const fix =
 						meant === undefined ? undefined : flagFix(t('Rename to "{0}"', variableOf(meant)), process, setting, meant);
 					const remedy = meant && adviseOnUnknownName(written, variableOf(meant));
-					yield problemAt(nameSite, message, { part: namePart, fix, remedy });
+					yield withSuggestion(
+						problemAt(nameSite, message, { part: namePart, fix, remedy }),
+						meant && variableOf(meant),
+					);
 				}
 			}
 		}

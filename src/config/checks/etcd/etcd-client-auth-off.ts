@@ -1,5 +1,6 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt } from '../../analysis/config-tree.ts';
+import { isLoopback } from '../../../base/hosts.ts';
 import { t } from '../../../base/localize.ts';
 import { type Component, etcdKinds, etcdProcessesOf, settingOf } from '../../schema/components.ts';
 import { flagFix } from '../../schema/fixes/setting-fix.ts';
@@ -27,10 +28,13 @@ function* judge(process: Component, prefix: '' | 'peer-' | string) {
 	const authority = settingOf(process, `${prefix}trusted-ca-file`);
 	const isOff = auth !== undefined && switchOf(auth.text) === false;
 	const isOn = auth !== undefined && switchOf(auth.text) === true;
-	if (auth && isOff) {
+	if (auth && isOff && !isLocalAndPlain(process, prefix)) {
 		const fix =
 			process.origin === 'etcd-config' ? undefined : flagFix(t('Use "{0}"', 'true'), process, auth, auth.flag, 'true');
-		yield problemAt(auth.site, t('Client certificates are not required.'), { fix });
+		yield problemAt(auth.site, t('Client certificates are not required.'), {
+			fix,
+			remedy: t('Set {0} to true, and set {1}.', auth.flag, `${prefix}trusted-ca-file`),
+		});
 	} else if (auth && isOn && !authority && !process.isPartial) {
 		yield problemAt(
 			auth.site,
@@ -43,4 +47,15 @@ function* judge(process: Component, prefix: '' | 'peer-' | string) {
 			t('Self-signed certificates that etcd generates do not prove the identity of a member or client.'),
 		);
 	}
+}
+
+/** Without TLS there are no certificates to require, and only this host reaches the port. The default is such a URL. */
+function isLocalAndPlain(process: Component, prefix: string): boolean {
+	const listen = settingOf(process, prefix === '' ? 'listen-client-urls' : 'listen-peer-urls');
+	const urls = listen?.text?.split(',').map(url => url.trim());
+	// A file of variables that has one listen URL is the place for both.
+	const isComplete =
+		!process.isPartial ||
+		(process.root.document.kind === 'etcd-environment' && settingOf(process, 'listen-client-urls') !== undefined);
+	return listen ? urls?.every(url => isLoopback(url) && /^(?:http|unix):/.test(url)) === true : isComplete;
 }

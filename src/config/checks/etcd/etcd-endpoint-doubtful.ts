@@ -11,6 +11,7 @@ export default configCheck({
 	remedy: 'List each member once, with https:// and its client port (default 2379).',
 	severity: 'warning',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		const sites = textsAt(root, 'etcd.external.endpoints.*');
 		for (const [index, site] of sites.entries()) {

@@ -11,6 +11,7 @@ export default configCheck({
 	remedy: 'Use https://, the host and the client port, for example https://10.0.0.1:2379.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		const hasTls = ['caFile', 'certFile', 'keyFile'].some(name => isSet(fieldAt(root, 'etcd', 'external', name)));
 		for (const site of textsAt(root, 'etcd.external.endpoints.*', 'etcd.external.httpEndpoints.*')) {
@@ -23,7 +24,10 @@ export default configCheck({
 				const whole = `${scheme}://${site.text}`;
 				const remedy = t('Write the scheme, the host and the client port, for example {0}://10.0.0.1:2379.', scheme);
 				const fix = parseUrl(whole)?.host ? setFix(t('Use "{0}"', whole), site, whole) : undefined;
-				yield problemAt(site, t('An endpoint must start with "{0}://".', scheme), { fix, remedy });
+				yield problemAt(site, t('An endpoint must start with "{0}://".', scheme), {
+					fix,
+					remedy: fix ? undefined : remedy,
+				});
 			} else if (isSecure && url.scheme !== 'https') {
 				const secure = site.text.replace(/^[a-z]+:/i, 'https:');
 				yield problemAt(site, t('If certificates are set, endpoints must use https://.'), {

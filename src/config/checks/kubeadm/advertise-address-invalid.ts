@@ -13,6 +13,7 @@ export default configCheck({
 	remedy: 'Set the IP address of the node.',
 	severity: 'error',
 	kinds: ['kubeadm/InitConfiguration', 'kubeadm/JoinConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(
 			root,

@@ -19,21 +19,20 @@ const group = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 export default configCheck({
 	id: 'config/bootstrap-token-invalid',
 	title: 'Bootstrap token is invalid',
-	remedy:
-		'Use 6 characters, a dot and 16 more characters, all lowercase. Groups must start with system:bootstrappers:.',
+	remedy: 'Correct the value.',
 	severity: 'error',
 	kinds: ['kubeadm/InitConfiguration', 'kubeadm/JoinConfiguration'],
 	*each(root) {
 		const tokens = ['bootstrapTokens.*.token', 'discovery.tlsBootstrapToken', 'discovery.bootstrapToken.token'];
 		for (const site of textsAt(root, ...tokens)) {
 			if (!form.test(site.text)) {
-				yield problemAt(site, t('This is not a valid bootstrap token.'));
+				yield describeInvalid(site);
 			}
 		}
 		// A missing token is generated on the first node; an empty one in the file is rejected.
 		for (const site of sitesAt(root, ['bootstrapTokens', '*', 'token'])) {
 			if (scalarOf(site)?.text === '') {
-				yield problemAt(site, t('This is not a valid bootstrap token.'));
+				yield describeInvalid(site);
 			}
 		}
 		for (const token of sitesAt(root, ['bootstrapTokens', '*'])) {
@@ -41,6 +40,12 @@ export default configCheck({
 		}
 	},
 });
+
+function describeInvalid(token: Site): Outcome {
+	return problemAt(token, t('This is not a valid bootstrap token.'), {
+		remedy: t('Use 6 characters, a dot and 16 more characters, all lowercase letters or digits.'),
+	});
+}
 
 function* judge(token: Site): Generator<Outcome> {
 	const usages = fieldAt(token, 'usages');
@@ -61,14 +66,20 @@ function* judge(token: Site): Generator<Outcome> {
 	// Without groups, the default is the group of nodes, which also needs this usage.
 	if (usages && uses.length > 0 && !isForLogin) {
 		const site = groups && isSet(groups) ? groups : usages;
-		yield problemAt(site, t('Groups require the usage "authentication".'), { part: 'key' });
+		yield problemAt(site, t('Groups require the usage "authentication".'), {
+			part: 'key',
+			remedy: t('Add it to "usages".'),
+		});
 	}
 	const ttl = fieldAt(token, 'ttl');
 	const expires = fieldAt(token, 'expires');
 	if (ttl && isSet(ttl) && isSet(expires)) {
-		yield problemAt(ttl, t('"ttl" and "expires" cannot be used together.'), { part: 'key' });
+		yield problemAt(ttl, t('"ttl" and "expires" cannot be used together.'), {
+			part: 'key',
+			remedy: t('Set only "ttl".'),
+		});
 	} else if (expires && isSet(expires)) {
 		const message = t('kubeadm sets a "ttl" for every token in a file, and then rejects "expires".');
-		yield problemAt(expires, message, { part: 'key' });
+		yield problemAt(expires, message, { part: 'key', remedy: t('Set only "ttl".') });
 	}
 }

@@ -11,6 +11,7 @@ export default configCheck({
 	remedy: 'Set a DNS name or an IP address, and a port if it is not 6443. Do not add a scheme or path.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(root, 'controlPlaneEndpoint')) {
 			if (!isEndpoint(site.text)) {

@@ -16,6 +16,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/JoinConfiguration'],
 	wholes: true,
+	fixIsRemedy: true,
 	*each(root, { bundle }) {
 		const discovery = fieldAt(root, 'discovery');
 		// Another rule reports that `kubeadm init` ignores the document.

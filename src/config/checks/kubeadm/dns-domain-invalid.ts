@@ -10,6 +10,7 @@ export default configCheck({
 	remedy: 'Use a lowercase domain, for example cluster.local.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(root, 'networking.dnsDomain')) {
 			if (!isSubdomain(site.text)) {

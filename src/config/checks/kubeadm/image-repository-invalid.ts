@@ -10,6 +10,7 @@ export default configCheck({
 	remedy: 'Use a lowercase registry and path, without a scheme or tag.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(root, 'imageRepository', 'dns.imageRepository', 'etcd.local.imageRepository')) {
 			if (!isImageRepository(site.text)) {

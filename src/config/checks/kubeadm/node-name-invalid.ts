@@ -10,6 +10,7 @@ export default configCheck({
 	remedy: 'Use lowercase letters, digits, dashes and dots. Start and end with a letter or digit.',
 	severity: 'error',
 	kinds: ['kubeadm/InitConfiguration', 'kubeadm/JoinConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(root, 'nodeRegistration.name')) {
 			// kubeadm trims the name and converts it to lower case.

@@ -12,6 +12,7 @@ export default configCheck({
 	remedy: 'Set Always, IfNotPresent or Never.',
 	severity: 'error',
 	kinds: ['kubeadm/'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(
 			root,

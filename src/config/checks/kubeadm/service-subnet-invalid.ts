@@ -12,6 +12,7 @@ export default configCheck({
 	// Source: kubeadm's ValidateIPNetFromString and ValidateServiceSubnetSize.
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(root, 'networking.serviceSubnet')) {
 			const { subnets, problem, fix } = subnetListOf(site);

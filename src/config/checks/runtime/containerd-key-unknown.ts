@@ -1,12 +1,14 @@
 import { configCheck } from '../../analysis/config-check.ts';
-import { fieldsOf, problemAt, type Site } from '../../analysis/config-tree.ts';
+import { fieldAt, fieldsOf, problemAt, renameFix, rootOf, type Site } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
+import { withSuggestion } from '../../analysis/suggestion.ts';
 import { nearest } from '../../../base/nearest.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { isListShape } from '../../schema/config-fields.ts';
 import { configVersionOf, criPlugins } from '../../schema/runtime/containerd.ts';
 import { keyPathsOf, tableName } from '../../schema/runtime/containerd-fields.ts';
 import { isTypo } from '../../schema/coverage.ts';
+import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 import { shapeOfDocument } from '../../schema/document-shape.ts';
 import type { FieldShape, FieldShapes } from '../../schema/field-shape.ts';
 
@@ -67,7 +69,15 @@ function problemOf(
 	}
 	const meant = nearest(key, Object.keys(shape));
 	if (meant !== undefined && meant !== '*' && isTypo(key, meant) && (!isOpen || meant.length > 7)) {
-		return at(t('containerd ignores "{0}". Did you mean "{1}"?', key, meant));
+		const isTaken = fieldAt(rootOf(field.document), ...path.slice(0, -1), meant) !== undefined;
+		const problem = problemAt(field, t('containerd ignores "{0}".', key), {
+			part: 'key',
+			fix: isTaken ? undefined : renameFix(t('Rename to "{0}"', meant), field, meant),
+			remedy: isTaken
+				? t('"{0}" is already set. Move the value there, or remove this field.', meant)
+				: adviseOnUnknownName(key, meant),
+		});
+		return withSuggestion(problem, meant);
 	}
 	if (version >= 3 && key === 'sandbox_image') {
 		return at(

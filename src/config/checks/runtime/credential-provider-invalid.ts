@@ -27,6 +27,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubelet/CredentialProviderConfig'],
 	wholes: true,
+	fixIsRemedy: true,
 	*each(root, around) {
 		const providers = fieldAt(root, 'providers');
 		if (!isSet(providers)) {

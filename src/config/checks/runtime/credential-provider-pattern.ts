@@ -11,6 +11,7 @@ export default configCheck({
 	// Source: `URLsMatch` and `ParseSchemelessURL` of the kubelet.
 	severity: 'warning',
 	kinds: ['kubelet/CredentialProviderConfig'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(root, 'providers.*.matchImages.*')) {
 			const url = parseUrl(`https://${site.text}`, true);

@@ -17,6 +17,7 @@ export default configCheck({
 	remedy: 'Use a URL such as unix:///run/containerd/containerd.sock.',
 	severity: 'warning',
 	kinds: [...componentKinds, 'kubeadm/ResetConfiguration', 'kubelet/KubeletConfiguration'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		for (const kubelet of componentsOf(root, around, 'kubelet')) {
 			yield* judgeKubelet(kubelet);

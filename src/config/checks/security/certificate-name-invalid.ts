@@ -10,6 +10,7 @@ export default configCheck({
 	remedy: 'Use an IP address or a lowercase DNS name, without a scheme or port.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		for (const site of textsAt(
 			root,

@@ -12,6 +12,7 @@ export default configCheck({
 	// Source: ValidateEncryptionConfiguration of k8s.io/apiserver.
 	severity: 'error',
 	kinds: ['apiserver/EncryptionConfiguration'],
+	fixIsRemedy: true,
 	*each(root) {
 		const seen = new Set<string>();
 		for (const item of sitesAt(root, ['resources', '*'])) {

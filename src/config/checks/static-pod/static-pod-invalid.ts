@@ -17,6 +17,7 @@ export default configCheck({
 	// Source: ValidatePodSpec of Kubernetes.
 	severity: 'error',
 	kinds: ['static-pod', 'pod'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		yield* judgeReferences(root, around);
 		if (root.document.kind === 'pod') {

@@ -14,6 +14,7 @@ export default configCheck({
 	// Source: getRawEtcdEndpointsFromPodAnnotation of kubeadm.
 	severity: 'warning',
 	kinds: ['static-pod'],
+	fixIsRemedy: true,
 	*each(root, around) {
 		const metadata = fieldAt(root, 'metadata');
 		if (!metadata || !fieldAt(metadata, 'annotations', annotation) || etcdProcessesOf(root, around).length === 0) {

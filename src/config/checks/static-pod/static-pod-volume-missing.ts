@@ -1,6 +1,5 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import {
-	booleanOf,
 	fieldAt,
 	isOpaque,
 	isSet,
@@ -12,25 +11,30 @@ import {
 	type Site,
 } from '../../analysis/config-tree.ts';
 import { effectiveComponents } from '../../kubeadm/effective-components.ts';
-import { findUnmountedPaths } from '../../schema/etcd/etcd-mounts.ts';
+import { findDataBesideVolume, findUnmountedPaths } from '../../schema/etcd/etcd-mounts.ts';
 import { t } from '../../../base/localize.ts';
 import { settingOf, type Component } from '../../schema/components.ts';
 import { containerSites } from '../../schema/settings.ts';
-import { mountOf } from '../../schema/volumes.ts';
+import { mountOf, mountsOf, readMount } from '../../schema/volumes.ts';
 import type { Problem } from '../../../model/finding.ts';
 
 /** Data outside a mounted volume is only in the container, and is lost with it. */
 export default configCheck({
 	id: 'config/static-pod-volume-missing',
-	title: 'Path or volume is not mounted in the pod',
+	title: 'Path or volume is not mounted in the container',
 	remedy:
 		'Mount the host directory, or correct the path. The flag, volumeMount and volume must use the same directory.',
 	severity: 'error',
-	kinds: ['static-pod', 'workload', 'kubeadm/ClusterConfiguration'],
+	kinds: ['static-pod', 'workload', 'kubeadm/ClusterConfiguration', 'compose'],
 	*each(root, around) {
 		yield* unknownVolumes(root);
 		for (const process of effectiveComponents(root, around, 'etcd')) {
-			const mounts = process.container ? sitesAt(process.container, ['volumeMounts', '*']) : [];
+			const mounts = mountsOf(process);
+			yield* readOnlyMounts(process, mounts);
+			if (process.service) {
+				yield* findDataBesideVolume(process, process.service);
+				continue;
+			}
 			const data = settingOf(process, 'data-dir');
 			const first = process.container && fieldAt(process.container, 'command', 0);
 			if (!data && first && mounts.length > 0 && !process.isPartial) {
@@ -52,7 +56,6 @@ export default configCheck({
 					t('{0} is on an emptyDir volume: the data is lost when the pod is deleted.', data.text),
 				);
 			}
-			yield* readOnlyMounts(process, mounts);
 			for (const problem of findUnmountedPaths(process)) {
 				yield process.pod
 					? {
@@ -75,13 +78,13 @@ function* readOnlyMounts(process: Component, mounts: readonly Site[]): Generator
 	for (const [mount, [path = '']] of Map.groupBy(paths, each =>
 		each.startsWith('/') ? mountOf(each, mounts) : undefined,
 	)) {
-		const readOnly = mount && scalarOf(fieldAt(mount, 'mountPath')) && fieldAt(mount, 'readOnly');
-		if (readOnly && booleanOf(readOnly)) {
+		const { target, readOnly } = mount ? readMount(mount) : {};
+		if (target !== undefined && readOnly && !settingOf(process, 'config-file')) {
 			yield problemAt(
 				readOnly,
 				t('etcd cannot write to {0} because this volume is read-only. It does not start.', path),
 				{
-					remedy: t('Remove readOnly from this volume mount.'),
+					remedy: t('Make this volume mount writable.'),
 				},
 			);
 		}

@@ -4,8 +4,8 @@ import type { Range } from '../source.ts';
 import { isWithin } from './directives.ts';
 import type { EmbeddedText } from './embedded-texts.ts';
 
-/** Not the directives of a patch, such as `$patch`. */
-const variable = String.raw`\$(?!patch\b|retainKeys|setElementOrder|deleteFromPrimitiveList)[\w{($]|\x60|\{\{|<%=|__\w+__|${markedName.source}`;
+/** Not the directives of a patch, such as `$patch`, and not a Markdown fence. */
+const variable = String.raw`\$(?!patch\b|retainKeys|setElementOrder|deleteFromPrimitiveList)[\w{($]|\x60(?!\x60\x60)|\{\{|<%=|__\w+__|${markedName.source}`;
 /** Conditions, loops and comments of templates. They choose among lines that are known. */
 const control = String.raw`\{\{-?\s*(?:if|else|end|range|with|define|\/\*|\$\w+ *:?=)|\{%(?![-+]?\s*include)|%\{|<%(?!=)|#@`;
 /** Expressions that make several lines of a value. */

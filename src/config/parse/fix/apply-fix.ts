@@ -20,14 +20,20 @@ import { take } from './move.ts';
 import { insertDash, insertSeparator, removeDash, repairStrayLines } from './punctuation.ts';
 import { replaceValue } from './replace.ts';
 import { reshape } from './reshape.ts';
-import { afterColon, commentsOf, isFlow, scalarText, styleAt, eolOf, lineEnd } from './written.ts';
+import { insertSpace, replaceTabs } from './spaces.ts';
+import { afterColon, applyEdits, commentsOf, isFlow, scalarText, styleAt, eolOf, lineEnd } from './written.ts';
+
+export { applyEdits };
 
 /** Converts a fix to text edits; undefined if the file is not valid YAML, or the result would lose a comment or be invalid. */
 export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undefined {
 	const [first] = fix.edits;
 	if (first?.kind === 'repairLines') {
-		const edits = repairStrayLines(first.stray, /\.json$/i.test(file.source.path), file.source.text);
-		return edits.length > 0 && !file.embedded ? edits : undefined;
+		const edits = repairSyntax(first, file);
+		return edits.length > 0 ? edits : undefined;
+	}
+	if (file.configs[0]?.kind.startsWith('containerd')) {
+		return first?.kind === 'rename' && fix.edits.length === 1 ? renameInToml(first, file) : undefined;
 	}
 	// Also for its valid documents: their Kubernetes version can be in the invalid one.
 	if (file.problems.some(({ kind }) => kind === 'invalid')) {
@@ -54,6 +60,32 @@ export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undef
 	return isKept && keepsTemplates(file, result) ? result : undefined;
 }
 
+function repairSyntax(
+	{ document, stray }: Extract<FixEdit, { kind: 'repairLines' }>,
+	file: ParsedFile,
+): readonly TextEdit[] {
+	const { path, text } = file.source;
+	if (stray === 'colon') {
+		return insertSpace(documentIn(file, document)?.syntax[0], text);
+	}
+	// The other lines of a script are not YAML.
+	if (file.embedded) {
+		return [];
+	}
+	return stray === 'tab' ? replaceTabs(text) : repairStrayLines(stray, /\.json$/i.test(path), text);
+}
+
+/** The key that is marked can be a dotted one, or the header of a table. */
+function renameInToml(
+	{ document, path, to }: Extract<FixEdit, { kind: 'rename' }>,
+	file: ParsedFile,
+): readonly TextEdit[] | undefined {
+	const key = documentIn(file, document)?.find(path, 'key');
+	const name = String(path.at(-1));
+	const at = key ? file.source.text.slice(key.start, key.end).lastIndexOf(name) : -1;
+	return key?.isExact && at >= 0 ? [{ start: key.start + at, end: key.start + at + name.length, text: to }] : undefined;
+}
+
 function keepsTemplates({ source, configs, embedded }: ParsedFile, edits: readonly TextEdit[]): boolean {
 	const texts = configs.some(({ withBranches }) => withBranches) ? (embedded ?? [{ start: 0, text: source.text }]) : [];
 	return texts.every(({ start, text }) =>
@@ -62,12 +94,6 @@ function keepsTemplates({ source, configs, embedded }: ParsedFile, edits: readon
 			edits.map(edit => ({ ...edit, ...shiftBy(-start)(edit) })),
 		),
 	);
-}
-
-export function applyEdits(text: string, edits: readonly TextEdit[]): string {
-	return edits
-		.toReversed()
-		.reduce((whole, { start, end, text: to }) => whole.slice(0, start) + to + whole.slice(end), text);
 }
 
 /** Two aliases of one node lead to the same edit. */

@@ -1,5 +1,5 @@
 import type { YamlPath } from '../../../model/finding.ts';
-import type { StrayText, TextEdit } from '../../../model/fix.ts';
+import type { TextEdit } from '../../../model/fix.ts';
 import { findStrayLines } from '../stray-lines.ts';
 import type { YamlValue } from '../yaml/yaml-value.ts';
 import { commentsAbove } from './move.ts';
@@ -59,7 +59,7 @@ export function removeDash(root: YamlValue, path: YamlPath, text: string): reado
 }
 
 /** Removes all fences. A comment gets `#`, or is removed from JSON. */
-export function repairStrayLines(stray: StrayText, isJson: boolean, text: string): readonly TextEdit[] {
+export function repairStrayLines(stray: 'fence' | 'comment', isJson: boolean, text: string): readonly TextEdit[] {
 	return findStrayLines(text, stray).map(({ start, end }) => {
 		if (stray === 'comment' && !isJson) {
 			return { start, end: start + 2, text: '#' };

@@ -1,5 +1,5 @@
 import { isMap, isNode, isSeq, Lexer, type Scalar } from 'yaml';
-import type { PlainScalar } from '../../../model/fix.ts';
+import type { PlainScalar, TextEdit } from '../../../model/fix.ts';
 import { plainScalarType } from '../../analysis/go-scalar.ts';
 import type { Range } from '../source.ts';
 import type { YamlValue } from '../yaml/yaml-value.ts';
@@ -58,4 +58,10 @@ export function endOf(field: YamlValue, text: string): number {
 
 export function commentsOf(text: string): string[] {
 	return [...new Lexer().lex(text)].filter(token => token.startsWith('#')).map(comment => comment.trimEnd());
+}
+
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
+	return edits
+		.toReversed()
+		.reduce((whole, { start, end, text: to }) => whole.slice(0, start) + to + whole.slice(end), text);
 }

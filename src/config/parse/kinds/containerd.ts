@@ -8,7 +8,7 @@ import { parseToml } from '../toml.ts';
 import type { ConfigDocument, ConfigNode } from '../../../model/facts.ts';
 import { isRegistryHosts } from '../../analysis/relevance.ts';
 
-/** Reads containerd's `config.toml`, a file that it imports, or a `hosts.toml`. The document has no YAML and no lines, so no fix edits it. */
+/** Reads containerd's `config.toml`, a file that it imports, or a `hosts.toml`. */
 export function readContainerd(file: SourceFile): Reading {
 	const { root, error: first, find } = parseToml(file.text);
 	const fence = first && findFenceError(file.text);

@@ -31,7 +31,9 @@ const shapes: readonly {
 		name: 'compose',
 		fits: root =>
 			(root.get('services')?.entries() ?? []).some(([, service]) =>
-				['image', 'command', 'entrypoint'].some(key => /(?:^|\/)etcd\b/.test(service.get(key)?.text() ?? '')),
+				['image', 'command', 'entrypoint'].some(key =>
+					/(?:^|[/}]|:-)etcd\b|^\$\{?\w{0,40}ETCD/.test(service.get(key)?.text() ?? ''),
+				),
 			),
 	},
 	{

@@ -76,7 +76,7 @@ function findFlowError(key: Node, value: Node, text: string): SyntaxError | unde
 	const [start, end] = key.range;
 	const beforeValue = text.slice(start, value.range[0]);
 	if (isScalar(key) && key.type === 'PLAIN' && beforeValue.endsWith(':') && isCollection(value)) {
-		return errorAt(end, t('a space is missing after the colon.'));
+		return { ...errorAt(end, t('a space is missing after the colon.')), stray: 'colon' };
 	}
 	const isOnOneLine = !text.slice(start, end).includes('\n') && !/^[ \t\r]*\n/.test(beforeValue.slice(end - start));
 	return isOnOneLine || text.startsWith('? ', start - 2)
@@ -144,15 +144,22 @@ const leadingTab = /^ *(?:- +)*-?\t/gm;
 /** The first control character, also in a comment, and the first tab that go-yaml does not take for white space. */
 export function errorsInText(text: string): SyntaxError[] {
 	const at = text.search(control);
+	const [tab] = findWrongTabs(text);
+	return [
+		...(at < 0 ? [] : [errorAt(at, t('it contains a control character.'))]),
+		...(tab === undefined
+			? []
+			: [{ ...errorAt(tab, t('a tab is not allowed here. Use spaces.')), stray: 'tab' as const }]),
+	];
+}
+
+/** The offset of the first tab in each line whose indentation has one. */
+export function findWrongTabs(text: string): number[] {
 	const tabs = text.includes('\t')
 		? [...text.matchAll(leadingTab)].map(match => match.index + match[0].length - 1)
 		: [];
 	const spans = tabs.length > 0 ? spansOf(text) : [];
-	const tab = tabs.find(each => !isTabAllowed(text, each, lastFrom(spans, each)));
-	return [
-		...(at < 0 ? [] : [errorAt(at, t('it contains a control character.'))]),
-		...(tab === undefined ? [] : [errorAt(tab, t('a tab is not allowed here. Use spaces.'))]),
-	];
+	return tabs.filter(each => !isTabAllowed(text, each, lastFrom(spans, each)));
 }
 
 /** `span` is the last value that starts before the tab. */

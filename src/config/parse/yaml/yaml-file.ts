@@ -9,7 +9,7 @@ import type { EmbeddedText } from '../embedded/embedded-texts.ts';
 import { parseTemplate } from '../embedded/parse-template.ts';
 import { listPieces, type FilePiece } from './file-pieces.ts';
 import type { SyntaxError } from './go-yaml-errors.ts';
-import { emptyPieces, configDocumentOf } from '../config-documents.ts';
+import { emptyPieces, configDocumentOf, type PartStanding } from '../config-documents.ts';
 import { shiftedDescription, type Description } from '../description.ts';
 import { documentIdOf, folderOf, nothingRead, type ManifestDocument, type Reading } from '../document.ts';
 import { describeComponents } from '../describe-components.ts';
@@ -62,8 +62,7 @@ interface Root {
 	readonly value: YamlValue;
 	readonly bundle: number;
 	readonly errors: readonly SyntaxError[];
-	/** For an embedded document: its kind, if it is not in the text, and its Kubernetes version. */
-	readonly part?: { readonly kind?: string; readonly kubernetes?: string };
+	readonly part?: PartStanding;
 	/** The document that contains it has the syntax error. */
 	readonly isInInvalid?: true;
 	readonly lacksSeparator?: true;
@@ -348,7 +347,7 @@ function startsAsYaml(text: string): boolean {
 
 function patches(root: YamlValue, { nextBundle }: Unfolding): Root[] {
 	const kubernetes = kindVersionOf(root);
-	const part = kubernetes === undefined ? {} : { kubernetes };
+	const part: PartStanding = { isKindPatch: true, ...(kubernetes !== undefined && { kubernetes }) };
 	return kindPatchesOf(root).flatMap(({ value, ...own }) =>
 		embeddedRoots(value.text() ?? '', value, nextBundle()).map(each => ({ ...each, part: { ...part, ...own } })),
 	);

@@ -26,7 +26,7 @@ export function addSetting(title: string, beside: Setting, flag: string, value: 
 	const document = whole.document.id;
 	// In a separate section, a key can omit the prefix of its flag.
 	const prefix = beside.flag.slice(0, beside.flag.length - written.length);
-	if (beside.isVariable) {
+	if (beside.isVariable && !beside.isWord) {
 		return namePart === 'key'
 			? { title, edits: [{ document, kind: 'insert', path: whole.path.slice(0, -1), key: variableOf(flag), value }] }
 			: {
@@ -35,7 +35,7 @@ export function addSetting(title: string, beside: Setting, flag: string, value: 
 				};
 	}
 	if (beside.isWord) {
-		const word = `${/^-*/.exec(written)?.[0] ?? ''}${flag}=${value}`;
+		const word = `${/^-*/.exec(written)?.[0] ?? ''}${beside.isVariable ? variableOf(flag) : flag}=${value}`;
 		return beside.isApart || beside.isInScript
 			? undefined
 			: { title, edits: [{ document, kind: 'insertItem', path: whole.path, value: word }] };
@@ -66,7 +66,7 @@ export function flagFix(
 	const own = nameSite.occurrence === undefined ? {} : { occurrence: nameSite.occurrence };
 	const written = setting.isVariable ? variableOf(flag) : flag;
 	if (setting.isWord) {
-		const word = rewriteWord(setting, flag, value);
+		const word = rewriteWord(setting, written, value);
 		return word === undefined ? undefined : { title, edits: [{ document, kind: 'set', path: site.path, value: word }] };
 	}
 	const name =

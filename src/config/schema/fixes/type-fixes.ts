@@ -3,6 +3,8 @@ import type { Problem } from '../../../model/finding.ts';
 import type { Fix, PlainValue } from '../../../model/fix.ts';
 import { entriesOf, itemSites, problemAt, rootOf, scalarOf, textAt, type Site } from '../../analysis/config-tree.ts';
 import { extraDashProblem, missingDashProblem } from '../../analysis/dashes.ts';
+import { plainScalarType } from '../../analysis/go-scalar.ts';
+import { toPlain } from '../../analysis/plain-tree.ts';
 import { explainArgumentItem } from '../argument-item.ts';
 import { fieldShape, isListShape } from '../config-fields.ts';
 import type { FieldShape, FieldShapes } from '../field-shape.ts';
@@ -28,6 +30,18 @@ function findMapProblem(site: Site, shape: FieldShapes): Problem | undefined {
 		return problemAt(site, argument.message, {
 			fix: argument.fix,
 			remedy: t('Write the flag without dashes as "name", and its value as "value".'),
+		});
+	}
+	// As the only line of a section, `key:value` is valid YAML.
+	const [, key = '', value = ''] = /^(\w+):(\S+)$/.exec(scalarOf(site)?.text ?? '') ?? [];
+	const type = Object.hasOwn(shape, key) ? shape[key] : undefined;
+	if (typeof type === 'string') {
+		const typed = type.startsWith('string')
+			? value
+			: toPlain({ kind: 'scalar', type: plainScalarType(value), text: value });
+		return problemAt(site, t('A space is missing after the colon.'), {
+			fix: replaceFix(t('Add a space after the colon'), site, { [key]: (typed ?? value) as PlainValue }),
+			remedy: t('Write "key: value".'),
 		});
 	}
 	const [first, ...others] = itemSites(site);

@@ -13,9 +13,7 @@ const phase: Grammar = ({ text, document, path }, minor) => {
 	}
 	const current = phases.filter(name => isPhase(name, phases, minor));
 	const meant = current.find(name => name.endsWith(`/${text}`)) ?? nearest(text, current);
-	return meant === undefined
-		? { message: t('kubeadm has no phase "{0}".', text) }
-		: { message: t('kubeadm has no phase "{0}". Did you mean "{1}"?', text, meant), meant };
+	return { message: t('kubeadm has no phase "{0}".', text), meant };
 };
 
 /** kubeadm ignores names that no check has. Those with a dash end with any port, file or program. */

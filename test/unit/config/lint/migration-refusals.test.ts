@@ -22,6 +22,24 @@ describe('a migration that is refused', () => {
 		});
 	}
 
+	it('leaves all documents of a here-document if one of them cannot be read', () => {
+		const init =
+			'apiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration\nnodeRegistration:\n  kubeletExtraArgs:\n';
+		const text = `#!/bin/sh\ncat > /root/k.yaml <<EOF\n${head}    v: "2"\n---\n${init}    node-labels: a=b,\\\nc=d\nEOF\nkubeadm init --config /root/k.yaml\n`;
+		const migrated = migrateFile({ path: 'init.sh', text });
+		assert.deepEqual([migrated.text, migrated.isRefused], [text, true]);
+		assert.match(migrated.refusals.join(), /line 10\b/);
+	});
+
+	it('names the line of an API version that is a variable', () => {
+		for (const api of ['kubeadm.k8s.io/{{ api | default("v1beta3") }}', '{{ api }}']) {
+			const text = head.replace('kubeadm.k8s.io/v1beta3', api);
+			const migrated = migrateFile({ path: 'k.yaml.j2', text });
+			assert.deepEqual([migrated.text, migrated.isRefused], [text, true]);
+			assert.match(migrated.refusals.join(), /line 1\b/);
+		}
+	});
+
 	it('names the line of a field that is not known', () => {
 		assert.match(migrateFile({ path: 'k.yaml.j2', text: head + condition }).refusals.join(), /^Line 5: /);
 	});
