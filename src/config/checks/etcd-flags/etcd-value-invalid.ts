@@ -55,12 +55,13 @@ function remedyOf(process: Component, setting: Setting, type: string, fix: Fix |
 	const { flag, written } = setting;
 	// A word in a script has no quick fix.
 	const title = fix?.title ?? convert(process, setting, type)?.title;
-	const unit = type.includes('int') ? describeUnit(written, unitOf(flag)) : undefined;
-	if (title !== undefined) {
-		return [unit, t('{0}.', title)].filter(Boolean).join(' ');
-	}
-	if (flag === 'auto-compaction-retention') {
-		return t('Use a duration such as 24h, with the unit h, m or s. In the mode "revision", use a number of revisions.');
+	const retention = t(
+		'Use a duration such as 24h, with the unit h, m or s. In the mode "revision", use a number of revisions.',
+	);
+	const ofNumber = type.includes('int') ? describeUnit(written, unitOf(flag)) : undefined;
+	const unit = flag === 'auto-compaction-retention' ? retention : ofNumber;
+	if (title !== undefined || unit !== undefined) {
+		return [unit, title && t('{0}.', title)].filter(Boolean).join(' ');
 	}
 	if (type === 'url-list') {
 		return t('Use URLs with scheme, host and port, separated by commas.');
@@ -68,7 +69,7 @@ function remedyOf(process: Component, setting: Setting, type: string, fix: Fix |
 	if (type === 'string' || type.startsWith('enum:')) {
 		return t('Use one of these values.');
 	}
-	return type === 'duration' ? t('Use the units h, m and s, for example 1h30m.') : unit;
+	return type === 'duration' ? t('Use the units h, m and s, for example 1h30m.') : undefined;
 }
 
 /** The intended value, if it is clear. */
