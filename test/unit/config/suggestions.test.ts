@@ -92,6 +92,12 @@ describe('a quick fix', () => {
 			undefined,
 		],
 		['corrects a field', 'flag-value-invalid', kubelet('cgroupDriver: Systemd\n'), kubelet('cgroupDriver: systemd\n')],
+		[
+			'renames an eviction signal',
+			'flag-value-invalid',
+			kubelet('evictionHard:\n  memory.availble: 1Gi\n'),
+			kubelet('evictionHard:\n  memory.available: 1Gi\n'),
+		],
 		['corrects a switch', 'flag-value-invalid', argument('profiling', 'no'), argument('profiling', 'false')],
 		[
 			'renames a feature gate',

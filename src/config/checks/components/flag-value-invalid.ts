@@ -1,6 +1,6 @@
 import { automaticIfOnly } from '../../analysis/automatic-fix.ts';
 import { configCheck } from '../../analysis/config-check.ts';
-import { fieldsOf, itemSites, problemAt, scalarOf, setFix } from '../../analysis/config-tree.ts';
+import { fieldAt, fieldsOf, itemSites, problemAt, renameFix, scalarOf, setFix } from '../../analysis/config-tree.ts';
 import { switchOf } from '../../analysis/go-scalar.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
@@ -14,6 +14,7 @@ import {
 	formatProblem,
 	isUnvalidated,
 	rangeProblem,
+	resourceKeysOf,
 	resourceProblem,
 } from '../../schema/flags/flag-types.ts';
 import { isForWindows, kubernetesFlag } from '../../schema/flags/kubernetes-flags.ts';
@@ -58,7 +59,17 @@ export default configCheck({
 					(isField && /^0s?$/.test(text) ? undefined : rangeProblem(flag, text, minor));
 				if (message !== undefined) {
 					const fix = setting.isField ? undefined : fixValue(component, setting, text);
-					yield problemAt(site, message, { fix, ...(isUnvalidated(setting.flag, minor) && { severity: 'warning' }) });
+					const problem = problemAt(site, message, {
+						fix,
+						...(isUnvalidated(setting.flag, minor) && { severity: 'warning' }),
+					});
+					const key = text
+						.split(',')
+						.map(pair => pair.split(/[<=]/, 1).join().trim())
+						.find(each => resourceProblem(setting.flag, `${each}=0`) === message);
+					yield key === undefined
+						? problem
+						: withMeantKey(problem, setting.flag, key, meant => fixItem(component, setting, key, meant));
 				} else {
 					yield* unknownItems(component, setting, text);
 				}
@@ -84,9 +95,27 @@ function* judgeEntries({ flag, site }: Setting): Generator<Problem> {
 		const ofKey = resourceProblem(flag, `${entry.key}=0`);
 		const message = ofKey ?? resourceProblem(flag, `${entry.key}=${scalarOf(entry)?.text ?? '0'}`);
 		if (message !== undefined) {
-			yield problemAt(entry, message, { part: ofKey === undefined ? 'value' : 'key' });
+			const rename = (meant: string): Fix | undefined =>
+				fieldAt(site, meant) ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
+			yield ofKey === undefined
+				? problemAt(entry, message)
+				: withMeantKey(problemAt(entry, message, { part: 'key' }), flag, entry.key, rename);
 		}
 	}
+}
+
+/** Adds the cure to the problem of an unknown resource or signal. */
+function withMeantKey(
+	problem: Problem,
+	flag: string,
+	key: string,
+	fixFor: (meant: string) => Fix | undefined,
+): Problem {
+	const keys = resourceKeysOf(flag);
+	const meant = nearest(key, keys);
+	const fix = meant === undefined ? undefined : fixFor(meant);
+	const remedy = meant === undefined ? t('Use one of: {0}.', keys.join(', ')) : t('Rename "{0}" to "{1}".', key, meant);
+	return withSuggestion({ ...problem, remedy, ...(fix && { fix }) }, meant);
 }
 
 /** Completion shows longer lists. */

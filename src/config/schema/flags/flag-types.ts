@@ -1,7 +1,6 @@
 import { goDuration } from '../../../base/formats/go-duration.ts';
 import { parseAddress, parseSubnet } from '../../../base/formats/ip.ts';
 import { t } from '../../../base/localize.ts';
-import { nearest } from '../../../base/nearest.ts';
 import { isPlaceholder } from '../../../base/placeholder.ts';
 import type { KubernetesFlag } from './kubernetes-flags.ts';
 import { goNumber } from '../../../base/formats/go-values.ts';
@@ -78,9 +77,9 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 		}
 		if (!keys.includes(key)) {
 			return t(
-				'The kubelet has no resource or signal "{0}". Did you mean "{1}"?',
+				// The rule adds the key that was meant, with its quick fix.
+				'The kubelet has no resource or signal "{0}".',
 				key,
-				nearest(key, keys) ?? keys.join('", "'),
 			);
 		}
 		if (/^-[\d.]*[1-9]/.test(value.trim()) && !value.endsWith('%')) {
@@ -96,6 +95,11 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 		.split(',')
 		.map(problemOf)
 		.find(problem => problem !== undefined);
+}
+
+/** The keys of a map of resources or signals; none for other flags. */
+export function resourceKeysOf(flag: string): readonly string[] {
+	return resourceMaps.get(flag)?.[0] ?? [];
 }
 
 /** Whether the component starts with an invalid value. Source: `scripts/compare-flags.ts`. */
