@@ -122,9 +122,11 @@ const service = Object.fromEntries(
 	Object.keys(unitFields).map(name => [name.replace('Service.', ''), name.endsWith('.Environment') ? flags : 'string']),
 );
 
+const login: FieldShapes = { username: 'string', password: 'string', private_key: 'string', passphrase: 'string' };
+
 /** Shapes of documents without a complete table, with the described fields. */
 const known: Readonly<Record<string, FieldShape>> = {
-	'recovery-hosts': [{ ...textsOf(recoveryFields), port: 'int', lost: 'bool' }],
+	'recovery-hosts': [{ ...textsOf(recoveryFields), port: 'int', lost: 'bool', ssh: login }],
 	'cluster-api/Cluster': cluster,
 	'etcd-unit': { Service: service },
 	'etcd-config': { 'client-transport-security': 'map', 'peer-transport-security': 'map' },

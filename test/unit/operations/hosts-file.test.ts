@@ -4,6 +4,10 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { setTrust } from '../../../src/base/trust.ts';
 import { recoverCommand } from '../../../src/cli/operations/recover-command.ts';
+import { lint } from '../../../src/config/lint/lint.ts';
+import { InvalidHostError } from '../../../src/config/schema/host-entry.ts';
+import { defaultSettings } from '../../../src/engine/check.ts';
+import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { parseHostsFile } from '../../../src/operations/recovery/hosts-file.ts';
 import { runOnHost } from '../../../src/net/ssh/ssh.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
@@ -71,5 +75,46 @@ describe('An untrusted hosts.json', () => {
 		} finally {
 			setTrust(() => true);
 		}
+	});
+});
+
+describe('The hosts.json of etcd-recovery', () => {
+	const login = { username: 'admin', password: 'sample-password', private_key: '/k', passphrase: 'sample-phrase' };
+	const textOf = (fields: object) =>
+		JSON.stringify([{ name: 'vm1', host: '192.0.2.1', ...fields, backedup_manifest: '/root/etcd.yaml' }], null, 1);
+	const lintOf = (text: string) =>
+		findingsOf(lint([{ path: 'hosts.json', text }], { settings: defaultSettings, targets: {}, now: 0 }).report);
+	/** The severity and the key of each line that lint marks. */
+	const marked = (text: string, id = 'config/recovery-hosts-invalid') =>
+		lintOf(text)
+			.filter(({ check }) => check === id)
+			.map(({ severity, location }) => `${severity} ${text.split('\n')[(location?.line ?? 0) - 1]?.split('"')[1]}`);
+
+	it('gives the same login in "ssh" as beside "host"', () => {
+		const file = parseHostsFile(textOf({ ssh: login, vmtools: null }), 'hosts.json');
+		assert.deepEqual(file, parseHostsFile(textOf(login), 'hosts.json'));
+		assert.deepEqual(file.secrets, { vm1: { password: login.password, passphrase: login.passphrase } });
+		assert.deepEqual(marked(textOf({ ssh: login })), []);
+		assert.deepEqual(marked(textOf({ ssh: login }), 'config/secret-in-clear'), ['info password', 'info passphrase']);
+	});
+
+	for (const [name, fields, key] of [
+		['vmtools', { vmtools: { vm: '/dc/vm/a', guest_password: 'sample-password' } }, 'vmtools'],
+		['a text as "ssh"', { ssh: 'admin' }, 'ssh'],
+		['an option as the user', { ssh: { username: '-oProxyCommand=x' } }, 'username'],
+		['a number as the password', { ssh: { password: 1234 } }, 'password'],
+		['two users', { user: 'root', ssh: login }, 'user'],
+	] as const) {
+		it(`is refused for ${name}, and lint marks that line`, () => {
+			assert.throws(
+				() => parseHostsFile(textOf(fields), 'hosts.json'),
+				error => error instanceof InvalidHostError && error.path.at(-1) === key && !/sample-/.test(error.message),
+			);
+			assert.deepEqual(marked(textOf(fields)), [`error ${key}`]);
+		});
+	}
+
+	it('gets an error for a misspelled field in "ssh"', () => {
+		assert.deepEqual(marked(textOf({ ssh: { username: 'root', private_kye: '/k' } })), ['error private_kye']);
 	});
 });

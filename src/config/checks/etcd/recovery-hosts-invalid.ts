@@ -1,19 +1,18 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import { isTrue } from '../../analysis/go-scalar.ts';
-import {
-	entriesOf,
-	fieldAt,
-	isOpaque,
-	itemSites,
-	problemAt,
-	renameFix,
-	type Site,
-} from '../../analysis/config-tree.ts';
+import { entriesOf, fieldAt, isOpaque, itemSites, problemAt, renameFix } from '../../analysis/config-tree.ts';
 import type { ConfigNode } from '../../../model/facts.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
-import { assertNewName, hostKeys, InvalidHostError, readHostEntry, type HostEntry } from '../../schema/host-entry.ts';
+import {
+	assertNewName,
+	hostKeys,
+	InvalidHostError,
+	loginKeys,
+	readHostEntry,
+	type HostEntry,
+} from '../../schema/host-entry.ts';
 
 /** Recovery refuses an invalid host and ignores unknown fields. A misspelled one can stop it midway, because a key or file is missing. */
 export default configCheck({
@@ -25,9 +24,12 @@ export default configCheck({
 	*each(root) {
 		const earlier: HostEntry[] = [];
 		for (const [index, site] of itemSites(root).entries()) {
-			yield* unknownKeys(site);
 			const entries = entriesOf(site);
-			if (isOpaque(site) || entries.some(isOpaque)) {
+			const login = fieldAt(site, 'ssh');
+			const loginEntries = login ? entriesOf(login) : [];
+			yield* unknownKeys(entries, hostKeys);
+			yield* unknownKeys(loginEntries, loginKeys);
+			if ([site, ...entries, ...loginEntries].some(isOpaque)) {
 				continue;
 			}
 			const where = t('Host {0}', index + 1);
@@ -43,17 +45,17 @@ export default configCheck({
 				if (!(error instanceof InvalidHostError)) {
 					throw error;
 				}
-				const field = error.key === undefined ? undefined : fieldAt(site, error.key);
-				yield problemAt(field ?? entries[0] ?? site, error.message, { part: field ? 'value' : 'key' });
+				const field = error.path.length === 0 ? undefined : fieldAt(site, ...error.path);
+				const part = field?.node.kind === 'scalar' ? 'value' : 'key';
+				yield problemAt(field ?? entries[0] ?? site, error.message, { part });
 			}
 		}
 	},
 });
 
-function* unknownKeys(host: Site): Generator<Problem> {
-	const entries = entriesOf(host);
-	const free = hostKeys.filter(name => !entries.some(({ key }) => key === name));
-	for (const entry of entries.filter(({ key }) => !hostKeys.includes(key))) {
+function* unknownKeys(entries: ReturnType<typeof entriesOf>, known: readonly string[]): Generator<Problem> {
+	const free = known.filter(name => !entries.some(({ key }) => key === name));
+	for (const entry of entries.filter(({ key }) => !known.includes(key))) {
 		const meant = nearest(entry.key, free);
 		const remedy = t('Correct or remove the field: recovery ignores it.');
 		yield meant === undefined

@@ -4,7 +4,14 @@ import { t } from '../../../base/localize.ts';
 
 const secrets: Readonly<Record<string, readonly string[]>> = {
 	k3s: ['token', 'agent-token', 'etcd-s3-secret-key', 'etcd-s3-session-token'],
-	'recovery-hosts': ['*.password', '*.passphrase'],
+	'recovery-hosts': [
+		'*.password',
+		'*.passphrase',
+		'*.ssh.password',
+		'*.ssh.passphrase',
+		'*.vmtools.vcenter_password',
+		'*.vmtools.guest_password',
+	],
 	talos: [
 		'machine.token',
 		'machine.ca.key',

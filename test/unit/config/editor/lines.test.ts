@@ -135,7 +135,7 @@ describe('In the hosts file of etcd-recovery', () => {
 		const typed = (key: string) => hosts.replace('"password": "x"', `"password": "x",\n    ${key}`);
 		assert.deepEqual(
 			offered(typed('"|"')).labels.toSorted(),
-			'data_dir folder lost member_name passphrase port private_key ssh_config unit'.split(' '),
+			'data_dir folder lost member_name passphrase port private_key ssh ssh_config unit'.split(' '),
 		);
 		assert.equal(offered(typed('"pri|"')).after('private_key'), typed('"private_key"'));
 		assert.equal(offered(typed('pri|')).after('private_key'), typed('"private_key": '));
