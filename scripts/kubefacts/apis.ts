@@ -2,12 +2,50 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startCluster } from '../../test/support/etcd-cluster.ts';
 import { startOn, type KubeApiServer } from '../../test/support/kube-apiserver.ts';
+import type { ReleaseSources } from './release.ts';
+import { readTable, writeTable } from './tables.ts';
 
 export interface ReleaseApis {
 	/** The group versions that `--runtime-config` accepts, such as `batch/v1beta1`. They need not be served. */
 	readonly registered: readonly string[];
 	/** With all APIs and feature gates on, such as `batch/v1 CronJob`. */
 	readonly served: readonly string[];
+}
+
+type MinorsByName = Readonly<Record<string, readonly number[]>>;
+
+interface ApiTable {
+	/** Such as `server 1.34.3`. */
+	readonly origins: Readonly<Record<string, string>>;
+	readonly registered: MinorsByName;
+	readonly served: MinorsByName;
+}
+
+const tablePath = 'config/schema/data/kubernetes-apis.json';
+
+/** The patch release that was read for a minor version. */
+export function findApiOrigin(minor: number): string {
+	return readTable<ApiTable>(tablePath).origins[minor]?.split(' ')[1] ?? `1.${minor}.0`;
+}
+
+/** Writes the APIs of a release into their table, and returns the served ones. */
+export async function updateApis({ minor, patch, folderOf }: ReleaseSources): Promise<readonly string[]> {
+	const table = readTable<ApiTable>(tablePath);
+	const { registered, served } = readApisOfSources(folderOf('kubernetes'));
+	await writeTable(tablePath, {
+		origins: { ...table.origins, [minor]: `sources 1.${minor}.${patch}` },
+		registered: withRelease(table.registered, registered, minor),
+		served: withRelease(table.served, served, minor),
+	});
+	return served;
+}
+
+function withRelease(before: MinorsByName, names: readonly string[], minor: number): MinorsByName {
+	const rows = [...new Set([...Object.keys(before), ...names])].sort().map(name => {
+		const others = (before[name] ?? []).filter(each => each !== minor);
+		return [name, names.includes(name) ? [...others, minor].sort((a, b) => a - b) : others] as const;
+	});
+	return Object.fromEntries(rows.filter(([, minors]) => minors.length > 0));
 }
 
 /** The servers for CRDs and for aggregated APIs register these. Their sources are in other modules. */
@@ -25,7 +63,7 @@ interface Operation {
 }
 
 /** `folder` has the module `k8s.io/kubernetes`. Its OpenAPI file is the answer of a server with all APIs on. */
-export function readApisOfSources(folder: string): ReleaseApis {
+function readApisOfSources(folder: string): ReleaseApis {
 	const read = (...path: readonly string[]): string => readFileSync(join(folder, ...path), 'utf8');
 	const packages = [...read('pkg/controlplane/import_known_versions.go').matchAll(/pkg\/apis\/(\w+)\/install"/g)];
 	const registered = packages.flatMap(([, name = '']) => {

@@ -30,6 +30,8 @@ export interface Release {
 	/** Output of the components for the command lines of the rules. */
 	readonly answers: Record<string, string>;
 	readonly rules: readonly TriedRule[];
+	/** The names of the controllers of kube-controller-manager, without their aliases. */
+	readonly controllers: readonly string[];
 }
 
 const types: Readonly<Record<string, string>> = {
@@ -68,6 +70,11 @@ export function mergeRelease(tables: Tables, minor: number, release: Release): s
 	for (const [list, key] of [['admission-plugins', 'plugins'] as const, ['tls-cipher-suites', 'tlsCiphers'] as const]) {
 		notes.push(...mergeNames(`${list}: `, tables.values[list] ?? {}, facts[key] ?? [], minor));
 	}
+	const controllers = tables.values['controllers'] ?? {};
+	const aliases = Object.keys(controllers).filter(name =>
+		release.controllers.includes(String(controllers[name]?.['aliasOf'])),
+	);
+	notes.push(...mergeNames('controller ', controllers, [...release.controllers, ...aliases], minor));
 	notes.push(...mergeGates(tables.gates, release.facts, minor), ...mergeRules(tables['flag-rules'], release, minor));
 	return notes;
 }
@@ -123,8 +130,12 @@ function mergeRules(table: Tables['flag-rules'], { rules, answers }: Release, mi
 			({ kind, flags }) => kind === rule.kind && flags.join() === rule.flags.join(),
 		);
 		const label = `${rule.component} ${rule.kind} ${rule.flags.join(' ')}`;
-		if (answer === '?' || !known || known.last !== undefined || isRefused) {
-			return answer === '?' ? [`not decided: ${label}`] : [];
+		if (!known || known.last !== undefined || isRefused) {
+			return [];
+		}
+		// Another refusal can hide that of the rule.
+		if (answer !== '' && !answer.includes('unknown flag:')) {
+			return [`not decided: ${label}: ${answer.slice(0, 200)}`];
 		}
 		known.last = minor - 1;
 		return [`no longer refused: ${label}`];

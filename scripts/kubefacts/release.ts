@@ -39,6 +39,9 @@ const others = ['spf13/pflag', 'spf13/cobra', 'google/cadvisor', 'google/cadviso
 /** The sources of a release, and the program that reads them. */
 export interface ReleaseSources {
 	readonly minor: number;
+	readonly patch: number;
+	/** The sources of a module of `k8s.io`, such as `api`. */
+	folderOf(name: string): string;
 	/** Folder for results. */
 	readonly work: string;
 	/** Runs the program: `ask(OUT, COMPONENT…)`, or `ask(OUT, 'try', CASES)`. Returns the path of the result. */
@@ -75,12 +78,14 @@ export async function releaseSources(version: string | undefined): Promise<Relea
 		run(go, ['build', '-o', program, '.'], { cwd: join(root, 'scripts', 'kubefacts'), env }).then(() => undefined),
 	);
 	const modules = join(work, `${minor}.txt`);
+	let folders = new Map<string, string>();
 	await step(`Modules of Kubernetes 1.${minor}.${patch}`, async () => {
 		const own = [
 			`k8s.io/kubernetes@v1.${minor}.${patch}`,
 			...staging.map(name => `k8s.io/${name}@v0.${minor}.${patch}`),
 		];
 		const found = await downloadModules(own);
+		folders = new Map(found);
 		const required = readFileSync(join(found[0]?.[1] ?? '', 'go.mod'), 'utf8');
 		const versions = [...others, 'k8s.io/klog/v2', 'k8s.io/utils'].flatMap(name => {
 			const needed = new RegExp(`^\\s*${name} (v\\S+)`, 'm').exec(required)?.[1];
@@ -92,6 +97,8 @@ export async function releaseSources(version: string | undefined): Promise<Relea
 	});
 	return {
 		minor,
+		patch: Number(patch),
+		folderOf: name => folders.get(`k8s.io/${name}`) ?? '',
 		work,
 		ask: async (out, ...args) => {
 			const path = join(work, out);

@@ -26,6 +26,8 @@ const defaultCommands = [['kube-apiserver'], ['kube-controller-manager'], ['kube
 const builtCommands = [
 	['kubeadm', '1.30'],
 	['kubeadm', '1.36'],
+	['kubeadm', '1.37'],
+	['kubeadm', '1.38'],
 	['kubectl', '1.30'],
 	['kubectl', '1.36'],
 ];

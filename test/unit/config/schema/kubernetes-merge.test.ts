@@ -25,7 +25,11 @@ describe('merging a Kubernetes release into the tables', () => {
 		const tables: Tables = {
 			flags: { 'kube-scheduler': { kept: { path: 'file' }, gone: {}, old: { last: 25 } } },
 			gates: { Old: { stages: [[30, 'alpha', 0]] }, Grown: { stages: [[30, 'alpha', 0]] } },
-			values: { 'admission-plugins': { Kept: {} }, 'tls-cipher-suites': {} },
+			values: {
+				'admission-plugins': { Kept: {} },
+				'tls-cipher-suites': {},
+				controllers: { kept: {}, alias: { aliasOf: 'kept' } },
+			},
 			'flag-rules': { 'kube-scheduler': [{ kind: 'requires', flags: ['a', 'b'] }] },
 		};
 		const notes = mergeRelease(tables, 38, {
@@ -38,6 +42,7 @@ describe('merging a Kubernetes release into the tables', () => {
 			},
 			answers: { [toCase(rules[0] ?? assert.fail())]: '' },
 			rules,
+			controllers: ['kept', 'new'],
 		});
 		assert.deepEqual(tables.flags['kube-scheduler'], {
 			kept: { path: 'file', deprecated: 38 },
@@ -49,7 +54,16 @@ describe('merging a Kubernetes release into the tables', () => {
 		assert.deepEqual(tables.gates['Grown']?.stages?.at(-1), [38, 'beta', 1]);
 		assert.deepEqual(tables.values['admission-plugins']?.['New'], { first: 38 });
 		assert.equal(tables['flag-rules']['kube-scheduler']?.[0]?.last, 37);
+		assert.deepEqual(tables.values['controllers'], { kept: {}, alias: { aliasOf: 'kept' }, new: { first: 38 } });
 		assert.equal(notes.length, 8, notes.join('\n'));
+	});
+
+	it('keeps a rule if the component refuses its command line for another reason', () => {
+		const rule = { kind: 'requires', flags: ['a', 'b'] };
+		const tables: Tables = { flags: {}, gates: {}, values: {}, 'flag-rules': { 'kube-scheduler': [{ ...rule }] } };
+		const answers = { [toCase(rules[0] ?? assert.fail())]: 'LoggingOptions is off' };
+		const notes = mergeRelease(tables, 38, { facts: { facts: {} }, answers, rules, controllers: [] });
+		assert.deepEqual([tables['flag-rules']['kube-scheduler'], notes.length], [[rule], 1]);
 	});
 
 	it('tests the rules with the required flags of an API server, except the one in question', () => {

@@ -1,15 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import { root as project } from '../setup/paths.mjs';
+import { readTable } from './tables.ts';
 
-/**
- * `node scripts/kubernetes-messages.ts [version]` generates the table for decoding stored Kubernetes objects: number, name,
- * and type of each field. It reads the `.proto` files and the JSON tags of the Go types from the Kubernetes modules on the
- * Go module proxy. For the format, see src/storage/format/kubernetes-messages.ts.
- */
-const version = process.argv[2] ?? 'v0.36.3';
-const output = join('src', 'storage', 'format', 'data', 'kubernetes-messages.json');
+const tablePath = 'storage/format/data/kubernetes-messages.json';
 
 /** API groups whose objects are never stored. */
 const neverStored = /^(admission|apidiscovery|authentication|authorization|imagepolicy)\//;
@@ -57,12 +51,6 @@ interface GoField {
 	readonly isPointer: boolean;
 }
 
-function folderOf(module: string): string {
-	const args = ['mod', 'download', '-json', `${module}@${version}`];
-	const answer = execFileSync('go', args, { cwd: tmpdir(), encoding: 'utf8' });
-	return (JSON.parse(answer) as { readonly Dir: string }).Dir;
-}
-
 function packagesIn(root: string, nameOf: (folder: string) => string | undefined): Package[] {
 	return globSync('**/generated.proto', { cwd: root }).flatMap(path => {
 		const folder = join(root, path, '..');
@@ -103,17 +91,18 @@ function structsOf(source: string): Map<string, Map<number, GoField>> {
 	return new Map(structs.map(([, name = '', body = '']) => [name, goFieldsOf(body)]));
 }
 
-const goField = /^\s*(?:\w+\s+)?(\S+)\s+`[^`\n]*json:"([^"]*)"[^`\n]*protobuf:"\w+,(\d+)[^`\n]*`/gm;
+const goField = /^\s*(\w+\s+)?(\S+)\s+`[^`\n]*json:"([^"]*)"[^`\n]*protobuf:"\w+,(\d+)[^`\n]*`/gm;
 
 function goFieldsOf(body: string): Map<number, GoField> {
 	return new Map(
-		[...body.matchAll(goField)].map(([, type = '', json = '', number = '']) => {
+		[...body.matchAll(goField)].map(([, goName, type = '', json = '', number = '']) => {
 			const [name = '', ...options] = json.split(',');
 			return [
 				Number(number),
 				{
 					json: name,
-					isInline: options.includes('inline'),
+					// An embedded struct needs no option for that.
+					isInline: options.includes('inline') || (goName === undefined && name === ''),
 					isOmittedWhenEmpty: options.includes('omitempty') || options.includes('omitzero'),
 					isOmittedWhenZero: options.includes('omitzero'),
 					isPointer: type.startsWith('*'),
@@ -173,36 +162,61 @@ function apiVersionOf(root: string, folder: string): string | undefined {
 	return group ? `${group}/${apiVersion}` : apiVersion;
 }
 
-const api = folderOf('k8s.io/api');
-const packages = [
-	...packagesIn(api, folder => apiVersionOf(api, folder)),
-	...packagesIn(folderOf('k8s.io/apimachinery'), folder => machinery[folder]),
-];
-const isStored = (own: Package, message: string) =>
-	own.messages.get(message)?.some(({ number, type }) => number === 1 && type.endsWith('meta.v1.ObjectMeta'));
-const waiting = packages.flatMap(own =>
-	[...own.messages.keys()].filter(each => isStored(own, each)).map(each => `${own.name}#${each}`),
-);
-const table: Record<string, Record<string, string>> = {};
-for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-	const [name = '', message = ''] = next.split('#');
-	const own = packages.find(each => each.name === name);
-	if (!own?.messages.has(message)) {
-		throw new Error(`There is no message ${next}.`);
-	}
-	const messages = (table[name] ??= {});
-	if (messages[message] === undefined) {
-		const { text, refers } = render(own, packages, message);
-		messages[message] = text;
-		waiting.push(...refers);
-	}
+/** Backups of older releases still have the fields that a release has removed. Their numbers are never used again. */
+function withFormerFields(text: string, former = ''): string {
+	const numbers = new Set(text.split(';').map(field => field.split(' ')[0]));
+	const removed = former.split(';').filter(field => !numbers.has(field.split(' ')[0]));
+	return [text, ...removed].filter(each => each !== '').join(';');
 }
-const sorted = Object.fromEntries(
-	Object.entries(table)
-		.sort(([a], [b]) => (a < b ? -1 : 1))
-		.map(([name, messages]) => [
-			name,
-			Object.fromEntries(Object.entries(messages).sort(([a], [b]) => (a < b ? -1 : 1))),
-		]),
-);
-writeFileSync(output, `${JSON.stringify(sorted, undefined, '\t')}\n`);
+
+/**
+ * Adds to the table for decoding stored objects: number, name, and type of each field. Reads the `.proto` files and the JSON tags
+ * of the Go types in the folders of two modules. Returns the known fields that have changed.
+ * For the format, see src/storage/format/kubernetes-messages.ts.
+ */
+export function updateMessages(api: string, apimachinery: string): string[] {
+	const packages = [
+		...packagesIn(api, folder => apiVersionOf(api, folder)),
+		...packagesIn(apimachinery, folder => machinery[folder]),
+	];
+	const isStored = (own: Package, message: string) =>
+		own.messages.get(message)?.some(({ number, type }) => number === 1 && type.endsWith('meta.v1.ObjectMeta'));
+	const waiting = packages.flatMap(own =>
+		[...own.messages.keys()].filter(each => isStored(own, each)).map(each => `${own.name}#${each}`),
+	);
+	const table = readTable<Record<string, Record<string, string>>>(tablePath);
+	const seen = new Set<string>();
+	const changes: string[] = [];
+	for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+		const [name = '', message = ''] = next.split('#');
+		const own = packages.find(each => each.name === name);
+		if (!own?.messages.has(message)) {
+			throw new Error(`There is no message ${next}.`);
+		}
+		const messages = (table[name] ??= {});
+		if (!seen.has(next)) {
+			seen.add(next);
+			const { text, refers } = render(own, packages, message);
+			const former = messages[message] ?? '';
+			messages[message] = withFormerFields(text, former);
+			const fields = messages[message].split(';');
+			changes.push(
+				...former
+					.split(';')
+					.filter(field => field !== '' && !fields.includes(field))
+					.map(field => `${next}: was ${field}`),
+			);
+			waiting.push(...refers);
+		}
+	}
+	const sorted = Object.fromEntries(
+		Object.entries(table)
+			.sort(([a], [b]) => (a < b ? -1 : 1))
+			.map(([name, messages]) => [
+				name,
+				Object.fromEntries(Object.entries(messages).sort(([a], [b]) => (a < b ? -1 : 1))),
+			]),
+	);
+	writeFileSync(join(project, 'src', tablePath), `${JSON.stringify(sorted, undefined, '\t')}\n`);
+	return changes;
+}
