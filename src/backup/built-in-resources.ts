@@ -1,5 +1,5 @@
 /**
- * The resources that a kube-apiserver 1.36 stores, by group and version, as its discovery lists them: kind, plural, and
+ * The resources that a kube-apiserver 1.38 stores, by group and version, as its discovery lists them: kind, plural, and
  * short names. `*` marks those without a namespace, `+` those of the category `all`.
  */
 export const builtInResources: Readonly<Record<string, readonly string[]>> = {
@@ -77,6 +77,7 @@ export const builtInResources: Readonly<Record<string, readonly string[]>> = {
 		'*ResourceSlice resourceslices',
 	],
 	'resource.k8s.io/v1beta2': ['*DeviceTaintRule devicetaintrules'],
+	'storagemigration.k8s.io/v1beta1': ['*StorageVersionMigration storageversionmigrations'],
 	'flowcontrol.apiserver.k8s.io/v1': [
 		'*FlowSchema flowschemas',
 		'*PriorityLevelConfiguration prioritylevelconfigurations',

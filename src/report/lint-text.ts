@@ -2,6 +2,7 @@ import { findingsOf, type Report } from '../engine/diagnose.ts';
 import type { Finding } from '../model/finding.ts';
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
+import { namesOf } from '../base/name-list.ts';
 import { filesUnchecked, nothingFound } from './nothing-found.ts';
 import { severityWord } from './report-words.ts';
 import { formatLocation } from './text.ts';
@@ -37,5 +38,12 @@ export function summarizeLint(report: Report): string {
 		count('warning'),
 		count('info'),
 	);
-	return report.uncheckedFiles ? `${counts} ${filesUnchecked(report.uncheckedFiles.length)}` : counts;
+	const releases = new Set(
+		findings.flatMap(({ check, data }) => (check === 'config/release-not-known' ? String(data?.['release']) : [])),
+	);
+	return [
+		counts,
+		...(report.uncheckedFiles ? [filesUnchecked(report.uncheckedFiles.length)] : []),
+		...(releases.size > 0 ? [t('The check is incomplete: Quorum does not know {0}.', namesOf([...releases]))] : []),
+	].join(' ');
 }

@@ -1,34 +1,51 @@
+import { parseQuantity } from '../../base/formats/kubernetes-quantity.ts';
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { parseVersion } from '../../base/version.ts';
-import { textsAt } from '../../config/analysis/config-tree.ts';
+import { rootOf, textsAt } from '../../config/analysis/config-tree.ts';
 import { positionIn } from '../../config/parse/location.ts';
 import type { ParsedFile } from '../../config/parse/manifest-set.ts';
 import { settingOf, type Component } from '../../config/schema/components.ts';
 import { isGateSet } from '../../config/schema/flags/gate-setting.ts';
+import { adviseOnIpvs, findIpvsModes, ipvsDeprecatedIn } from '../../config/schema/flags/ipvs-mode.ts';
 import { kubeletVersionOf } from '../../kubernetes/analysis/nodes.ts';
 import { byUid, topOwnerOf } from '../../kubernetes/analysis/owners.ts';
 import { phaseOf } from '../../kubernetes/analysis/pods.ts';
 import type { Facts } from '../../model/facts.ts';
 import { locateLine, type Location } from '../../model/finding.ts';
-import { fieldOf, itemsOf, objectLabel, referenceOf, type KubeObject } from '../../model/kubernetes.ts';
+import {
+	fieldOf,
+	itemsOf,
+	jsonEntriesOf,
+	objectLabel,
+	referenceOf,
+	type Json,
+	type KubeObject,
+} from '../../model/kubernetes.ts';
 import type { UpgradeItem } from '../../report/upgrade/upgrade-report.ts';
 import { isExample, locateSite, withReleaseTests, type Upgrade } from './upgrade.ts';
 
 interface Note {
 	/** The minor version of Kubernetes 1.x that brings the change. */
 	readonly minor: number;
+	/** Also for a cluster that already has that version. */
+	readonly isLasting?: true;
 	readonly find: (upgrade: Upgrade) => UpgradeItem[];
 }
 
 /** The notes that require action, and that the tables of flags, gates and APIs do not show. Source: the changelogs of Kubernetes. */
 const notes: readonly Note[] = [
 	{ minor: 33, find: findGitRepos },
+	{ minor: ipvsDeprecatedIn, isLasting: true, find: findIpvs },
 	// From here on, no feature gate brings them back.
 	{ minor: 36, find: findGitRepos },
 	{ minor: 36, find: findFlexVolumes },
 	{ minor: 37, find: findUnlimitedEvents },
 	{ minor: 37, find: describeSelinuxMount },
+	{ minor: 38, find: findOidcIssuers },
+	{ minor: 38, find: findInitLimits },
+	{ minor: 38, find: describeIdRange },
+	{ minor: 38, find: findEnvFiles },
 ];
 
 /** These have an item of their own. */
@@ -39,7 +56,7 @@ export function checkReleaseNotes(upgrade: Upgrade): UpgradeItem[] {
 	const { from, to, facts, files } = upgrade;
 	const kubelets = (facts.nodes?.objects ?? []).map(node => parseVersion(kubeletVersionOf(node)));
 	const [oldest = 0] = [from, ...kubelets].flatMap(each => each?.minor ?? []).sort((a, b) => a - b);
-	const reached = notes.filter(({ minor }) => oldest < minor && minor <= to.minor);
+	const reached = notes.filter(({ minor, isLasting }) => (isLasting || oldest < minor) && minor <= to.minor);
 	return [...new Set(reached.map(({ find }) => find))]
 		.flatMap(find => find(upgrade))
 		.flatMap(item => withReleaseTests(item, files, to));
@@ -49,16 +66,18 @@ function named({ components }: Upgrade, name: string): Component[] {
 	return components.filter(each => each.name === name);
 }
 
-/** The workloads and pods that have a type of volume, by their names. */
-function listUsers(facts: Partial<Facts>, type: string): string[] {
+const hasVolume = (type: string) => (spec: Json | undefined) =>
+	itemsOf(spec, 'volumes').some(volume => fieldOf(volume, type));
+
+/** The workloads and pods whose pod spec passes a test, by their names. */
+function listUsers(facts: Partial<Facts>, test: (spec: Json | undefined) => boolean): string[] {
 	const { pods, deployments, statefulSets, daemonSets, cronJobs, replicaSets, jobs } = facts;
 	const workloads = [deployments, statefulSets, daemonSets, cronJobs].flatMap(each => each?.objects ?? []);
 	const owners = byUid(workloads, replicaSets?.objects ?? [], jobs?.objects ?? []);
 	const specs = [['spec'], ['spec', 'template', 'spec'], ['spec', 'jobTemplate', 'spec', 'template', 'spec']];
-	const hasVolume = (object: KubeObject): boolean =>
-		specs.some(path => itemsOf(object, ...path, 'volumes').some(volume => fieldOf(volume, type)));
+	const isUser = (object: KubeObject): boolean => specs.some(path => test(fieldOf(object, ...path)));
 	const active = (pods?.objects ?? []).filter(pod => !['Succeeded', 'Failed'].includes(phaseOf(pod)));
-	const users = [...workloads, ...active].filter(hasVolume).map(each => topOwnerOf(each, owners));
+	const users = [...workloads, ...active].filter(isUser).map(each => topOwnerOf(each, owners));
 	return [...new Set(users.map(each => objectLabel(referenceOf(each))))];
 }
 
@@ -72,7 +91,7 @@ function findGitRepos(upgrade: Upgrade): UpgradeItem[] {
 		message: t('The kubelet refuses gitRepo volumes by default from Kubernetes 1.33, and always from 1.36.'),
 		remedy: t('Clone the repository with an init container into an emptyDir volume.'),
 	} as const;
-	const users = listUsers(upgrade.facts, 'gitRepo');
+	const users = listUsers(upgrade.facts, hasVolume('gitRepo'));
 	return [
 		...(users.length > 0 ? [{ ...item, message: `${item.message} ${t('Used by: {0}.', namesOf(users))}` }] : []),
 		...upgrade.files.flatMap(locateGitRepos).map(location => ({ ...item, location })),
@@ -96,7 +115,7 @@ function findFlexVolumes(upgrade: Upgrade): UpgradeItem[] {
 		...(facts.persistentVolumes?.objects ?? [])
 			.filter(each => fieldOf(each, 'spec', 'flexVolume'))
 			.map(each => objectLabel(referenceOf(each))),
-		...listUsers(facts, 'flexVolume'),
+		...listUsers(facts, hasVolume('flexVolume')),
 	];
 	const managers = named(upgrade, 'kube-controller-manager').filter(({ origin }) => origin === 'kubeadm');
 	const settings = managers.flatMap(each => settingOf(each, 'flex-volume-plugin-dir') ?? []);
@@ -156,4 +175,75 @@ function describeSelinuxMount(upgrade: Upgrade): UpgradeItem[] {
 			),
 		},
 	];
+}
+
+function findIpvs(upgrade: Upgrade): UpgradeItem[] {
+	return [...upgrade.clusterFiles, ...upgrade.files]
+		.flatMap(({ configs }) => configs.filter(({ doubts }) => !doubts))
+		.flatMap(document => findIpvsModes(rootOf(document)))
+		.map(site => ({ stage: 'removed', severity: 'info', ...adviseOnIpvs(), ...locateSite(site, upgrade) }));
+}
+
+/** Quorum does not contact the issuer, so it does not know the size of its keys. */
+function findOidcIssuers(upgrade: Upgrade): UpgradeItem[] {
+	const [setting] = named(upgrade, 'kube-apiserver').flatMap(
+		server => settingOf(server, 'oidc-issuer-url') ?? settingOf(server, 'authentication-config') ?? [],
+	);
+	const item = {
+		stage: 'removed',
+		severity: 'warning',
+		message: t('From Kubernetes 1.38, logins fail if their OIDC issuer has an RSA key of more than 4096 bits.'),
+		remedy: t('Check the keys at the jwks_uri of each issuer, and replace larger ones first.'),
+	} as const;
+	return setting ? [{ ...item, ...locateSite(setting.site, upgrade) }] : [];
+}
+
+function findInitLimits(upgrade: Upgrade): UpgradeItem[] {
+	const amountOf = (value: Json | undefined): number =>
+		(typeof value === 'string' || typeof value === 'number' ? parseQuantity(value) : undefined) ?? NaN;
+	const users = listUsers(upgrade.facts, spec =>
+		jsonEntriesOf(spec, 'resources', 'limits').some(([name, limit]) =>
+			itemsOf(spec, 'initContainers').some(
+				each => amountOf(fieldOf(each, 'resources', 'limits', name)) > amountOf(limit),
+			),
+		),
+	);
+	const message = t(
+		'Kubernetes 1.38 refuses new pods whose init container or sidecar has a higher limit than the pod.',
+	);
+	const remedy = t('Lower the limit of the container, or raise spec.resources.limits of the pod.');
+	return users.length > 0
+		? [{ stage: 'removed', severity: 'error', message: `${message} ${t('Used by: {0}.', namesOf(users))}`, remedy }]
+		: [];
+}
+
+/** Quorum does not read these files. */
+function describeIdRange(): UpgradeItem[] {
+	return [
+		{
+			stage: 'removed',
+			severity: 'info',
+			message: t(
+				'The kubelet 1.38 does not start if its range in /etc/subuid or /etc/subgid includes the ID 4294967295, or if a pod was given that ID.',
+			),
+			remedy: t(
+				'If these files have a line for the user kubelet that reaches this ID, reduce its count. Drain each node before you upgrade its kubelet.',
+			),
+		},
+	];
+}
+
+function findEnvFiles({ facts }: Upgrade): UpgradeItem[] {
+	const users = listUsers(facts, spec =>
+		[...itemsOf(spec, 'initContainers'), ...itemsOf(spec, 'containers')]
+			.flatMap(container => itemsOf(container, 'env'))
+			.some(variable => fieldOf(variable, 'valueFrom', 'fileKeyRef')),
+	);
+	const message = t(
+		'From Kubernetes 1.38, a container does not start if its env file has "#" directly after a closing quote.',
+	);
+	const remedy = t('In the files that fileKeyRef names, put a space before each comment.');
+	return users.length > 0
+		? [{ stage: 'removed', severity: 'info', message: `${message} ${t('Used by: {0}.', namesOf(users))}`, remedy }]
+		: [];
 }

@@ -13,6 +13,7 @@ const recommended: Readonly<Record<number, readonly string[]>> = {
 	34: ['1.6.39', '1.7.28', '2.0.6', '2.1.3'],
 	35: ['1.7.28', '2.1.5', '2.2.0'],
 	36: ['2.2.0', '2.3.0'],
+	37: ['2.3.0', '2.4.0'],
 };
 
 const newestListed = Math.max(...Object.keys(recommended).map(Number));

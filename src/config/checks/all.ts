@@ -141,6 +141,7 @@ export { default as kindClusterInvalid } from './distributions/kind-cluster-inva
 export { default as kindMissing } from './documents/kind-missing.ts';
 export { default as kindPatchIgnored } from './distributions/kind-patch-ignored.ts';
 export { default as kindTwice } from './documents/kind-twice.ts';
+export { default as kubeProxyIpvsDeprecated } from './components/kube-proxy-ipvs-deprecated.ts';
 export { default as kubeVipKubeconfig } from './distributions/kube-vip-kubeconfig.ts';
 export { default as kubeadmPatchInvalid } from './kubeadm/kubeadm-patch-invalid.ts';
 export { default as kubeletAnonymousAccess } from './security/kubelet-anonymous-access.ts';
@@ -165,6 +166,7 @@ export { default as pullPolicyInvalid } from './kubeadm/pull-policy-invalid.ts';
 export { default as rangesDiffer } from './kubeadm/ranges-differ.ts';
 export { default as recoveryHostsInvalid } from './etcd/recovery-hosts-invalid.ts';
 export { default as registryFrozen } from './kubeadm/registry-frozen.ts';
+export { default as releaseNotKnown } from './documents/release-not-known.ts';
 export { default as rke2ProfileUnknown } from './distributions/rke2-profile-unknown.ts';
 export { default as sampleValueKept } from './security/sample-value-kept.ts';
 export { default as secretInClear } from './security/secret-in-clear.ts';

@@ -75,7 +75,8 @@ export function lifeOfField(kind: string, apiVersion: string, path: YamlPath): s
 	const having = all.filter(version => shapeAt(shapeOf(version, name), path) !== undefined);
 	const [first, last] = [having[0], having.at(-1)];
 	const removed = last === undefined ? undefined : all[all.indexOf(last) + 1];
-	const later = laterFields.find(field => field.kind === name && !field.value && field.path.join() === path.join());
+	const pattern = path.map(step => (typeof step === 'number' ? '*' : step)).join('.');
+	const later = laterFields[kind]?.find(field => !field.values && field.path === pattern);
 	const api = kubeadmApis[apiVersion];
 	return [
 		...(first === undefined || first === all[0] ? [] : [t('Since {0}.', versionOf(first))]),

@@ -4,6 +4,7 @@ import { minorOf } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import type { ParsedFile } from '../parse/parse.ts';
 import { etcdProcessesOf } from '../schema/components.ts';
+import { gapOf, schemaGapOf } from '../schema/coverage.ts';
 import { kubernetesOf } from '../schema/targets.ts';
 import { surroundingsOf } from './meaning.ts';
 
@@ -11,7 +12,7 @@ import { surroundingsOf } from './meaning.ts';
 export interface Versions {
 	/** `kubeadm v1beta4`, `Kubernetes 1.36`, `etcd 3.6`. */
 	readonly parts: readonly string[];
-	/** One sentence for each version that is not in the file. */
+	/** One sentence for each version that is not in the file, or is newer than the tables. */
 	readonly sources: readonly string[];
 }
 
@@ -30,17 +31,22 @@ export function versionsOf(file: ParsedFile, targets: Targets): Versions | undef
 		return name === undefined || version === undefined ? [] : [`${name} ${version}`];
 	});
 	const kubernetes = judged.filter(({ kind }) => kind.startsWith('kubeadm/'))[0];
-	const target = kubernetes && kubernetesOf(surroundingsOf(kubernetes, file.configs, targets).bundle, targets);
+	const around = kubernetes && surroundingsOf(kubernetes, file.configs, targets);
+	const target = around && kubernetesOf(around.bundle, targets);
 	const etcd = judged
 		.flatMap(document => etcdProcessesOf(rootOf(document), surroundingsOf(document, file.configs, targets)))
-		.find(({ version }) => version)?.version;
+		.find(({ version }) => version);
+	const gaps = [around && schemaGapOf(around), etcd && gapOf(etcd)];
 	return {
 		parts: [
 			...new Set(apis),
 			...(target ? [`Kubernetes ${minorOf(target.version)}`] : []),
-			...(etcd ? [`etcd ${minorOf(etcd)}`] : []),
+			...(etcd?.version ? [`etcd ${minorOf(etcd.version)}`] : []),
 		],
-		sources: target && target.source !== 'file' ? [sourceWords(target.source)] : [],
+		sources: [
+			...(target && target.source !== 'file' ? [sourceWords(target.source)] : []),
+			...gaps.flatMap(gap => (gap?.kind === 'newer' ? gap.note : [])),
+		],
 	};
 }
 

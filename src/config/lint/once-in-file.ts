@@ -11,6 +11,7 @@ const deprecations: ReadonlySet<CheckId> = new Set([
 	'config/etcd-version-with-known-bug',
 	'config/flag-deprecated',
 	'config/registry-frozen',
+	'config/release-not-known',
 ]);
 
 /** Of the equal deprecations in a file, keeps the first, with one fix for all. `findings` are those of one check. */

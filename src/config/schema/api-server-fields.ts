@@ -66,6 +66,7 @@ const authorization: FieldShapes = {
 				failurePolicy: 'string',
 				connectionInfo: { type: 'string', kubeConfigFile: 'string' },
 				matchConditions: [{ expression: 'string' }],
+				conditionsReview: { version: 'string', kubeConfigContextName: 'string' },
 			},
 		},
 	],
@@ -128,16 +129,18 @@ const scheduler: FieldShapes = {
 	enableProfiling: 'bool',
 	enableContentionProfiling: 'bool',
 	percentageOfNodesToScore: 'int32',
+	percentageOfPlacementsToScore: 'int32',
 	podInitialBackoffSeconds: 'int64',
 	podMaxBackoffSeconds: 'int64',
 	profiles: [
 		{
 			schedulerName: 'string',
 			percentageOfNodesToScore: 'int32',
+			percentageOfPlacementsToScore: 'int32',
 			plugins: Object.fromEntries(
 				(
 					'preEnqueue queueSort preFilter filter postFilter preScore score reserve permit preBind bind postBind ' +
-					'multiPoint placementGenerate placementScore'
+					'multiPoint placementGenerate placementScore placementFeasible podGroupPostFilter'
 				)
 					.split(' ')
 					.map(point => [point, plugins]),
@@ -149,7 +152,7 @@ const scheduler: FieldShapes = {
 	delayCacheUntilActive: 'bool',
 };
 
-/** Configuration files of the API server and the scheduler. Source: their `types.go` in Kubernetes 1.36. */
+/** Configuration files of the API server and the scheduler. Source: their `types.go` in Kubernetes 1.38. */
 export const apiServerTables: Readonly<Record<string, Readonly<Record<string, FieldShapes>>>> = {
 	'apiserver.config.k8s.io/v1alpha1': {
 		AdmissionConfiguration: admission,

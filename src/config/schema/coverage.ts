@@ -8,7 +8,7 @@ import { scalarOf } from '../analysis/config-tree.ts';
 import { etcdMinors, isNewerEtcd } from './etcd/etcd-flags.ts';
 import { findForeignImage } from './foreign-image.ts';
 import { kubernetesFlag, newestMinor, oldestMinor } from './flags/kubernetes-flags.ts';
-import { kubeadmApis, newestKubernetes } from './kubernetes-versions.ts';
+import { kubeadmApis } from './kubernetes-versions.ts';
 import type { Component } from './settings.ts';
 import { kubernetesOf } from './targets.ts';
 
@@ -24,7 +24,7 @@ export interface Gap {
 /** The gap in the tables of flags, feature gates and values. */
 export function gapOf(component: Component): Gap | undefined {
 	const { name, version } = component;
-	const gap = name === 'etcd' ? etcdGap(version) : kubernetesGap(version, newestMinor);
+	const gap = name === 'etcd' ? etcdGap(version) : kubernetesGap(version);
 	return gap?.kind !== 'older' && isFork(component)
 		? { kind: 'fork', note: t('This build of {0} can differ from the upstream release.', name) }
 		: gap?.kind === 'unversioned'
@@ -35,7 +35,7 @@ export function gapOf(component: Component): Gap | undefined {
 /** A flag that no release in the tables has is a sign of an older one, unless the API version of kubeadm is too new for that. */
 const findOldRelease = memoize(({ name, origin, root, settings }: Component): Gap | undefined => {
 	const isRecent =
-		origin === 'kubeadm' && (kubeadmApis[root.document.apiVersion]?.refused ?? Infinity) > newestKubernetes.minor;
+		origin === 'kubeadm' && (kubeadmApis[root.document.apiVersion]?.deprecated ?? Infinity) > oldestMinor;
 	const old = settings.find(
 		({ flag, isField }) => !isField && (kubernetesFlag(name, flag)?.last ?? Infinity) < oldestMinor,
 	);
@@ -51,16 +51,16 @@ const findOldRelease = memoize(({ name, origin, root, settings }: Component): Ga
 });
 
 /** The gap in the tables of kinds, API versions and fields. */
-export function schemaGapOf({ bundle, targets }: Surroundings, newest = newestKubernetes.minor): Gap | undefined {
+export function schemaGapOf({ bundle, targets }: Surroundings): Gap | undefined {
 	const { version, source } = kubernetesOf(bundle, targets);
-	return kubernetesGap(source === 'newest' ? undefined : version, newest);
+	return kubernetesGap(source === 'newest' ? undefined : version);
 }
 
-function kubernetesGap(version: Version | undefined, newest: number): Gap | undefined {
+function kubernetesGap(version: Version | undefined): Gap | undefined {
 	if (version?.major !== 1) {
 		return unversioned('Kubernetes');
 	}
-	const kind = version.minor < oldestMinor ? 'older' : version.minor > newest ? 'newer' : undefined;
+	const kind = version.minor < oldestMinor ? 'older' : version.minor > newestMinor ? 'newer' : undefined;
 	return kind && outside(kind, 'Kubernetes', version);
 }
 

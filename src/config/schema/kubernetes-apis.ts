@@ -5,7 +5,7 @@ type MinorsByName = ReadonlyMap<string, readonly number[]>;
 
 /**
  * The minor versions of Kubernetes 1.x whose API server accepts a group version in `--runtime-config`. It need not serve
- * it. Both tables are without the core group, and come from `scripts/update-kubernetes-apis.ts`.
+ * it. Both tables are without the core group, and come from `scripts/update-kubernetes.ts`.
  */
 export const registeredApis: MinorsByName = new Map(Object.entries(apiData.registered));
 

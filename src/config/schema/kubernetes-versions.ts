@@ -1,7 +1,11 @@
 import type { Version } from '../../base/version.ts';
+import etcdTags from './data/kubeadm-etcd.json' with { type: 'json' };
 
-/** The newest release in the tables. */
-export const newestKubernetes: Version = { major: 1, minor: 36, patch: 0 };
+/** Default etcd version of kubeadm by minor version of Kubernetes 1.x. Patch releases can use a newer patch of etcd. */
+const etcdOf: Readonly<Record<number, string>> = etcdTags;
+
+/** The newest release in the tables. `scripts/update-kubernetes.ts` adds a release to all of them together. */
+export const newestKubernetes: Version = { major: 1, minor: Math.max(...Object.keys(etcdOf).map(Number)), patch: 0 };
 
 /** API versions of kubeadm, with the minor versions of Kubernetes 1.x that first support, deprecate and reject them. */
 export const kubeadmApis: Readonly<
@@ -16,35 +20,6 @@ export const kubeadmApis: Readonly<
 	'kubeadm.k8s.io/v1beta4': { since: 31 },
 };
 
-/** Default etcd version of kubeadm by minor version of Kubernetes 1.x. Patch releases can use a newer patch of etcd. */
-const etcdOf: Readonly<Record<number, string>> = {
-	13: '3.2.24-0',
-	14: '3.3.10-0',
-	15: '3.3.10-0',
-	16: '3.3.15-0',
-	17: '3.4.3-0',
-	18: '3.4.3-0',
-	19: '3.4.13-0',
-	20: '3.4.13-0',
-	21: '3.4.13-0',
-	22: '3.5.6-0',
-	23: '3.5.6-0',
-	24: '3.5.6-0',
-	25: '3.5.9-0',
-	26: '3.5.10-0',
-	27: '3.5.12-0',
-	28: '3.5.15-0',
-	29: '3.5.16-0',
-	30: '3.5.15-0',
-	31: '3.5.24-0',
-	32: '3.5.24-0',
-	33: '3.5.24-0',
-	34: '3.6.5-0',
-	35: '3.6.6-0',
-	36: '3.6.8-0',
-	37: '3.7.0-0',
-};
-
 /** Tag of the newest default etcd image of kubeadm for a Kubernetes version. */
 export function etcdTagFor({ major, minor }: Version): string | undefined {
 	return major === 1 ? etcdOf[minor] : undefined;
@@ -55,21 +30,43 @@ export function isChosenByKubeadm({ major, minor, patch }: Version): boolean {
 	return Object.values(etcdOf).includes(`${major}.${minor}.${patch}-0`);
 }
 
-/** Fields that were added to v1beta4 later, with the first minor version of Kubernetes 1.x. */
-export const laterFields: readonly {
-	readonly kind: string;
-	readonly path: readonly string[];
-	readonly value?: string;
-	readonly since: number;
-}[] = [
-	{ kind: 'ClusterConfiguration', path: ['encryptionAlgorithm'], value: 'ECDSA-P384', since: 34 },
-	{ kind: 'ClusterConfiguration', path: ['etcd', 'external', 'httpEndpoints'], since: 35 },
-	{ kind: 'UpgradeConfiguration', path: ['plan', 'etcdUpgrade'], since: 33 },
+/** The algorithms for keys that kubeadm and the kubelet create. */
+export const keyAlgorithms: readonly string[] = [
+	...['RSA-2048', 'RSA-3072', 'RSA-4096', 'ECDSA-P256', 'ECDSA-P384'],
+	...['ML-DSA-44', 'ML-DSA-65', 'ML-DSA-87'],
 ];
+
+/** Fields and values that an API version got later, by kind, with the first minor version of Kubernetes 1.x. `*` is each item of a list. */
+export const laterFields: Readonly<
+	Record<string, readonly { readonly path: string; readonly values?: readonly string[]; readonly since: number }[]>
+> = {
+	'kubeadm/ClusterConfiguration': [
+		{ path: 'encryptionAlgorithm', values: ['ECDSA-P384'], since: 34 },
+		{ path: 'encryptionAlgorithm', values: ['ML-DSA-44', 'ML-DSA-65', 'ML-DSA-87'], since: 38 },
+		{ path: 'etcd.external.httpEndpoints', since: 35 },
+	],
+	'kubeadm/UpgradeConfiguration': [{ path: 'plan.etcdUpgrade', since: 33 }],
+	'kubelet/KubeletConfiguration': [
+		{ path: 'defaultPodSysctls', since: 37 },
+		{ path: 'clientCertificateKeyAlgorithm', since: 38 },
+		{ path: 'serverCertificateKeyAlgorithm', since: 38 },
+		{ path: 'memoryReservationPolicy', values: ['Soft', 'Hard'], since: 38 },
+		{ path: 'memorySwap.swapBehavior', values: ['WorkloadControlledSwap'], since: 38 },
+		{ path: 'topologyManagerPolicyOptions.numa-allocation-strategy', since: 38 },
+		{ path: 'topologyManagerPolicyOptions.numa-score-weights', since: 38 },
+	],
+	'kubescheduler/KubeSchedulerConfiguration': [
+		{ path: 'profiles.*.plugins.podGroupPostFilter', since: 37 },
+		{ path: 'profiles.*.plugins.placementFeasible', since: 38 },
+		{ path: 'profiles.*.percentageOfPlacementsToScore', since: 38 },
+		{ path: 'percentageOfPlacementsToScore', since: 38 },
+	],
+	'apiserver/AuthorizationConfiguration': [{ path: 'authorizers.*.webhook.conditionsReview', since: 38 }],
+};
 
 /**
  * Feature gates of kubeadm, with the first minor version of Kubernetes 1.x and the first one without them. Sources:
- * `cmd/kubeadm/app/features` of 1.16 to 1.37, and changelogs for older versions.
+ * `cmd/kubeadm/app/features` of 1.16 to 1.38, and changelogs for older versions.
  */
 export const kubeadmGates: Readonly<Record<string, readonly [since: number, until?: number]>> = {
 	CoreDNS: [9, 18],

@@ -8,6 +8,7 @@ const duration = (text: string): KubernetesFlag => ({ type: 'duration', default:
 const fields: Readonly<Record<string, Readonly<Record<string, KubernetesFlag>>>> = {
 	kubelet: {
 		'crashLoopBackOff.maxContainerRestartPeriod': {},
+		defaultPodSysctls: {},
 		enableSystemLogHandler: { type: 'bool', default: 'true' },
 		enableSystemLogQuery: { type: 'bool' },
 		imageMaximumGCAge: duration('0s'),

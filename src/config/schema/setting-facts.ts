@@ -3,6 +3,7 @@ import { fieldNames } from './describe.ts';
 import { shapeOfDocument } from './document-shape.ts';
 import { etcdFlag, featureGates } from './etcd/etcd-flags.ts';
 import { kubernetesFlag, newestMinor } from './flags/kubernetes-flags.ts';
+import { keyAlgorithms } from './kubernetes-versions.ts';
 import { hasGate, kubernetesGateNames } from './flags/kubernetes-gates.ts';
 import { allowedValues } from './flags/kubernetes-values.ts';
 import { phasesOf, preflightErrors } from './kubeadm-phases.ts';
@@ -107,7 +108,6 @@ const componentFacts: Readonly<Record<string, SettingFacts>> = {
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
-const algorithms = ['RSA-2048', 'RSA-3072', 'RSA-4096', 'ECDSA-P256', 'ECDSA-P384'];
 const pathTypes = ['File', 'FileOrCreate', 'Directory', 'DirectoryOrCreate', 'Socket', 'CharDevice', 'BlockDevice'];
 
 /** By the end of the path, like descriptions. */
@@ -148,7 +148,7 @@ const fieldFacts: Readonly<Record<string, Readonly<Record<string, SettingFacts>>
 		'dns.imageRepository': {},
 		'local.imageRepository': {},
 		clusterName: { default: 'kubernetes' },
-		encryptionAlgorithm: { values: algorithms, default: 'RSA-2048' },
+		encryptionAlgorithm: { values: keyAlgorithms, default: 'RSA-2048' },
 		certificateValidityPeriod: { default: '8760h0m0s' },
 		caCertificateValidityPeriod: { default: '87600h0m0s' },
 		caCertPath: { default: '/etc/kubernetes/pki/ca.crt', holds: 'certificate' },
@@ -184,6 +184,8 @@ const fieldFacts: Readonly<Record<string, Readonly<Record<string, SettingFacts>>
 		imageMinimumGCAge: { default: '2m0s' },
 		maxPods: { default: '110' },
 		memoryManagerPolicy: { values: ['None', 'Static'], default: 'None' },
+		clientCertificateKeyAlgorithm: { values: keyAlgorithms, default: 'ECDSA-P256' },
+		serverCertificateKeyAlgorithm: { values: keyAlgorithms, default: 'ECDSA-P256' },
 		'memorySwap.swapBehavior': { values: ['NoSwap', 'LimitedSwap'] },
 		nodeLeaseDurationSeconds: { default: '40', unit: 'seconds' },
 		nodeStatusReportFrequency: { default: '5m0s' },

@@ -11,7 +11,7 @@ export interface KnownBug {
 }
 
 /** The newest release of each minor version whose release notes were read for `knownBugs`. */
-export const newestReleases: readonly string[] = ['3.4.45', '3.5.36', '3.6.17', '3.7.4'];
+export const newestReleases: readonly string[] = ['3.4.45', '3.5.37', '3.6.18', '3.7.5'];
 
 /** Whether the version is newer than the release notes that were read, so that its bugs are unknown. */
 export function isNewerThanKnown(version: Version): boolean {
@@ -131,6 +131,16 @@ export const knownBugs: readonly KnownBug[] = [
 			['3.4.0', '3.5.33'],
 			['3.6.0', '3.6.14'],
 			['3.7.0', '3.7.1'],
+		],
+	},
+	{
+		// Pull requests 22867, 23024 and 23026.
+		what: () => t('a user with permission for one key can access all later keys with an empty range end'),
+		severity: 'warning',
+		ranges: [
+			['3.5.0', '3.5.37'],
+			['3.6.0', '3.6.18'],
+			['3.7.0', '3.7.5'],
 		],
 	},
 	{
@@ -279,6 +289,26 @@ export const knownBugs: readonly KnownBug[] = [
 			['3.4.0', '3.5.35'],
 			['3.6.0', '3.6.15'],
 			['3.7.0', '3.7.2'],
+		],
+	},
+	{
+		// Pull requests 23096, 23097 and 23098.
+		what: () => t('a power failure soon after a defragmentation can bring back the old database file'),
+		severity: 'info',
+		ranges: [
+			['3.5.0', '3.5.37'],
+			['3.6.0', '3.6.18'],
+			['3.7.0', '3.7.5'],
+		],
+	},
+	{
+		// Pull requests 23079, 23080 and 23081.
+		what: () => t('a member needs minutes to notice a peer connection that has gone silent'),
+		severity: 'info',
+		ranges: [
+			['3.5.0', '3.5.37'],
+			['3.6.0', '3.6.18'],
+			['3.7.0', '3.7.5'],
 		],
 	},
 	{

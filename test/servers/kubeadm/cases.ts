@@ -279,9 +279,30 @@ function linesOf(text: string): string[] {
 	return text.split('\n').filter(line => line !== '');
 }
 
+const ofKubelet = '---\napiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
+
+/** What a release has added or removed. */
+const laterLines: Readonly<Record<string, readonly string[]>> = {
+	'1.37': [
+		'featureGates: {NodeLocalCRISocket: true}',
+		'featureGates: {PublicKeysECDSA: true}',
+		'featureGates: {RootlessControlPlane: true}',
+		`${ofKubelet}featureGates: {DefaultPodSysctls: true}\ndefaultPodSysctls: {net.core.somaxconn: "1024"}`,
+		`${ofKubelet}defaultPodSysctls: {net.core.somaxconn: 1024}`,
+	],
+	'1.38': [
+		'encryptionAlgorithm: ML-DSA-65',
+		'encryptionAlgorithm: ML-DSA-66',
+		'apiServer: {extraArgs: [{name: v, value: "2", mergeMethod: append}]}',
+		'---\napiVersion: kubeadm.k8s.io/v1\nkind: InitConfiguration',
+		`${ofKubelet}clientCertificateKeyAlgorithm: RSA-4096\nserverCertificateKeyAlgorithm: ECDSA-P384`,
+		`${ofKubelet}certificateKeyAlgorithm: RSA-4096`,
+	],
+};
+
 /** Handwritten files for a version of kubeadm, with the kinds of its API version. */
-export function casesFor(minor: '1.30' | '1.36'): readonly string[] {
-	const isNew = minor === '1.36';
+export function casesFor(minor: string): readonly string[] {
+	const isNew = minor !== '1.30';
 	const api = `kubeadm.k8s.io/${isNew ? 'v1beta4' : 'v1beta3'}`;
 	const head = (kind: string) => `# by hand\napiVersion: ${api}\nkind: ${kind}\n`;
 	const version = `kubernetesVersion: v${minor}.1\n`;
@@ -298,6 +319,7 @@ export function casesFor(minor: '1.30' | '1.36'): readonly string[] {
 		...of('JoinConfiguration', linesOf(join), `${token}\n`),
 		...(isNew ? linesOf(others).map(line => `${head(line.split('|')[0] ?? '')}${line.split('|')[1]}\n`) : []),
 		...shapesOf(head, version),
+		...(laterLines[minor] ?? []).map(lines => `${head('ClusterConfiguration')}${version}${lines}\n`),
 	];
 }
 

@@ -14,7 +14,7 @@ describe('lint compared to kubeadm', function () {
 
 	after(() => removeTempDir(folder));
 
-	for (const minor of ['1.30', '1.36'] satisfies Minor[]) {
+	for (const minor of ['1.30', '1.36', '1.37', '1.38'] satisfies Minor[]) {
 		it(`reports the same lines as kubeadm ${minor} in handwritten files${minor === '1.30' ? ' @release' : ''}`, async () => {
 			const found = await differences(minor, casesFor(minor), folder);
 			assert.equal(found.length, 0, found.join('\n---\n'));

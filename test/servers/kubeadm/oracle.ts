@@ -9,7 +9,7 @@ import { beyondKubeadm, outside } from './exceptions.ts';
 import { expectedLines } from './expected-lines.ts';
 import { validate } from './validate.ts';
 
-export type Minor = '1.30' | '1.36';
+export type Minor = '1.30' | '1.36' | '1.37' | '1.38';
 
 export async function kubeadmOf(minor: Minor | '1.34'): Promise<string> {
 	return (await ensureKubernetes('kubeadm', minor)).file;
@@ -22,6 +22,8 @@ export function listReleases() {
 		{ minor: '1.30', version: '1.30.4', apis: ['v1beta3'], findKubeadm: () => kubeadmOf('1.30') },
 		{ minor: '1.34', version: '1.34.3', apis, findKubeadm: () => kubeadmOf('1.34') },
 		{ minor: '1.36', version: '1.36.3', apis, findKubeadm: () => kubeadmOf('1.36') },
+		{ minor: '1.37', version: '1.37.4', apis: ['v1beta4'], findKubeadm: () => kubeadmOf('1.37') },
+		{ minor: '1.38', version: '1.38.0', apis: ['v1beta4'], findKubeadm: () => kubeadmOf('1.38') },
 	];
 }
 
@@ -30,7 +32,7 @@ const old = new URL('../../fixtures/kubeadm-v1beta3/', import.meta.url);
 
 /** Valid files for a version of kubeadm, which the tests change randomly. */
 export function basesFor(minor: Minor): readonly string[] {
-	const folder = minor === '1.36' ? silent : old;
+	const folder = minor === '1.30' ? old : silent;
 	return readdirSync(folder)
 		.filter(name => /^kubeadm-(?!placeholders|v1beta2)/.test(name))
 		.map(name => readFileSync(new URL(name, folder), 'utf8'));

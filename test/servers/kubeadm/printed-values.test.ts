@@ -11,7 +11,7 @@ function readPhases(help: string): string[] {
 	);
 }
 
-for (const minor of ['1.30', '1.36'] as const) {
+for (const minor of ['1.30', '1.36', '1.38'] as const) {
 	describe(`what kubeadm ${minor} prints`, () => {
 		let run: (...args: string[]) => string;
 		before(async () => {
@@ -24,7 +24,7 @@ for (const minor of ['1.30', '1.36'] as const) {
 			['join'],
 			['reset'],
 			['upgrade', 'node'],
-			...(minor === '1.36' ? [['upgrade', 'apply']] : []),
+			...(minor !== '1.30' ? [['upgrade', 'apply']] : []),
 		];
 		for (const [command = '', section] of commands) {
 			it(`as phases of ${command} ${section ?? ''} can be skipped`, () => {

@@ -14,7 +14,7 @@ describe('The skeletons for an empty file', () => {
 	after(() => removeTempDir(dir));
 
 	for (const [minor, targets] of [
-		['1.36', {}],
+		['1.38', {}],
 		['1.30', { kubernetes: '1.30.4' }],
 	] as const) {
 		it(`are accepted by kubeadm ${minor}`, async () => {

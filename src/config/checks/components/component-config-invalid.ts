@@ -14,7 +14,7 @@ const levels = 'privileged baseline restricted';
 /** `v1.N` stands for every minor version. */
 const versions = 'latest v1.N';
 
-/** Allowed values by kind and field. Source: the validation of Kubernetes 1.36. */
+/** Allowed values by kind and field. Source: the validation of Kubernetes 1.38. */
 const allowed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 	'apiserver/Policy': {
 		'rules.*.level': 'None Metadata Request RequestResponse',
@@ -31,7 +31,7 @@ const allowed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 		'authorizers.*.webhook.connectionInfo.type': 'KubeConfigFile InClusterConfig',
 	},
 	'kubelet/KubeletConfiguration': {
-		'memorySwap.swapBehavior': 'NoSwap LimitedSwap UnlimitedSwap',
+		'memorySwap.swapBehavior': 'NoSwap LimitedSwap UnlimitedSwap WorkloadControlledSwap',
 		configMapAndSecretChangeDetectionStrategy: 'Get Cache Watch',
 	},
 	'kubescheduler/KubeSchedulerConfiguration': { 'leaderElection.resourceLock': 'leases' },
@@ -39,7 +39,7 @@ const allowed: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 /** Plugins of Kubernetes. Others can be in a scheduler of the user. */
 const schedulerPlugins = (
-	'PrioritySort DefaultBinder DefaultPreemption DynamicResources GangScheduling ImageLocality InterPodAffinity NodeAffinity ' +
+	'PrioritySort DefaultBinder DefaultPreemption DeferredPodScheduling DynamicResources GangScheduling ImageLocality InterPodAffinity NodeAffinity ' +
 	'NodeDeclaredFeatures NodeName NodePorts NodeResourcesBalancedAllocation NodeResourcesFit NodeUnschedulable NodeVolumeLimits ' +
 	'PodTopologySpread SchedulingGates TaintToleration VolumeBinding VolumeRestrictions VolumeZone'
 ).split(' ');

@@ -44,7 +44,7 @@ export default configCheck({
 					continue;
 				}
 				if (isField && site.node.kind === 'map') {
-					yield* judgeEntries(setting);
+					yield* judgeEntries(setting, minor);
 					continue;
 				}
 				// Other rules check the types of fields in configuration files, where 0 is the default.
@@ -55,7 +55,7 @@ export default configCheck({
 						emptyProblem(component.name, setting.flag, text, minor));
 				const message =
 					form ??
-					resourceProblem(setting.flag, text) ??
+					resourceProblem(setting.flag, text, minor) ??
 					(isField && /^0s?$/.test(text) ? undefined : rangeProblem(flag, text, minor));
 				if (message !== undefined) {
 					const fix = setting.isField ? undefined : fixValue(component, setting, text);
@@ -90,10 +90,10 @@ function fixValue(component: Component, setting: Setting, text: string): Fix | u
 }
 
 /** Marks each entry of a map such as `evictionHard` in its own line. */
-function* judgeEntries({ flag, site }: Setting): Generator<Problem> {
+function* judgeEntries({ flag, site }: Setting, minor: number | undefined): Generator<Problem> {
 	for (const entry of fieldsOf(site).filter(each => scalarOf(each))) {
-		const ofKey = resourceProblem(flag, `${entry.key}=0`);
-		const message = ofKey ?? resourceProblem(flag, `${entry.key}=${scalarOf(entry)?.text ?? '0'}`);
+		const ofKey = resourceProblem(flag, `${entry.key}=0`, minor);
+		const message = ofKey ?? resourceProblem(flag, `${entry.key}=${scalarOf(entry)?.text ?? '0'}`, minor);
 		if (message !== undefined) {
 			const rename = (meant: string): Fix | undefined =>
 				fieldAt(site, meant) ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);

@@ -9,7 +9,6 @@ import { migrationOf, newestApi } from '../../schema/kubeadm-migration.ts';
 import { kubeadmApis, newestKubernetes } from '../../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../../schema/targets.ts';
 import { asRemoved, asUnknown, schemaGapOf, type Gap } from '../../schema/coverage.ts';
-import { newestMinor } from '../../schema/flags/kubernetes-flags.ts';
 
 /** The minor version of Kubernetes that no longer reads an API version. */
 const removedApis: Readonly<Record<string, number>> = {
@@ -32,7 +31,7 @@ export default configCheck({
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'kind/'],
 	*each(root, around) {
 		const { bundle, targets } = around;
-		const gap = schemaGapOf(around, newestMinor);
+		const gap = schemaGapOf(around);
 		const { apiVersion, kind } = root.document;
 		const site = fieldAt(root, 'apiVersion');
 		const api = kubeadmApis[apiVersion];

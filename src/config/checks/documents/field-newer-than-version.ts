@@ -1,26 +1,34 @@
 import { configCheck } from '../../analysis/config-check.ts';
-import { fieldAt, problemAt, scalarOf } from '../../analysis/config-tree.ts';
+import { problemAt, scalarOf, sitesAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
 import { laterFields } from '../../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../../schema/targets.ts';
 import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
-/** Some fields were added to v1beta4 later. An older kubeadm rejects them, although the API version is the same. */
+/** Some fields and values were added to an API version later. An older release rejects or ignores them, although the API version is the same. */
 export default configCheck({
 	id: 'config/field-newer-than-version',
 	title: 'Field is not supported by this Kubernetes version',
-	remedy: 'Remove the field, or use a kubeadm version that supports it.',
+	remedy: 'Remove the field, or use a Kubernetes version that supports it.',
 	severity: 'warning',
-	kinds: ['kubeadm/ClusterConfiguration', 'kubeadm/UpgradeConfiguration'],
+	kinds: Object.keys(laterFields),
 	*each(root, { bundle, targets }) {
+		const { kind } = root.document;
 		const { version } = kubernetesOf(bundle, targets);
-		for (const { kind, path, value, since } of laterFields) {
-			const site = root.document.kind === `kubeadm/${kind}` ? fieldAt(root, ...path) : undefined;
-			const isMeant = site && (value === undefined || scalarOf(site)?.text === value);
-			if (isMeant && version.major === 1 && version.minor < since) {
-				const message = t('kubeadm supports this since 1.{0}, but the file is for 1.{1}.', since, version.minor);
-				const remedy = adviseOnUnknownName(value ?? path.join('.'), undefined);
-				yield problemAt(site, message, { part: value === undefined ? 'key' : 'value', remedy });
+		const later = (laterFields[kind] ?? []).filter(({ since }) => version.major === 1 && version.minor < since);
+		for (const { path, values, since } of later) {
+			for (const site of sitesAt(root, path.split('.'))) {
+				const value = values?.find(each => each === scalarOf(site)?.text);
+				if (values && value === undefined) {
+					continue;
+				}
+				const message = t('Kubernetes supports this since 1.{0}, but the file is for 1.{1}.', since, version.minor);
+				yield problemAt(site, message, {
+					part: values ? 'value' : 'key',
+					remedy: adviseOnUnknownName(value ?? site.path.join('.'), undefined),
+					// Only kubeadm can be newer than the cluster.
+					...(values && !kind.startsWith('kubeadm/') && { severity: 'error' }),
+				});
 			}
 		}
 	},

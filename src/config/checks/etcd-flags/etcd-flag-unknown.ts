@@ -11,7 +11,8 @@ import { gateFix, gateOf, isPlainRename } from '../../schema/etcd/etcd-gates.ts'
 import { type Component, etcdProcessesOf, flagKinds, settingOf } from '../../schema/components.ts';
 import { flagFix, removeSetting } from '../../schema/fixes/setting-fix.ts';
 import type { Setting } from '../../schema/settings.ts';
-import { asUnknown, gapOf, isOnlyMeaning, isTypo } from '../../schema/coverage.ts';
+import { asUnknown, gapOf, isOnlyMeaning, isTypo, unversioned } from '../../schema/coverage.ts';
+import { etcdOf } from '../../schema/targets.ts';
 import { adviseOnUnknownName } from '../../../procedures/setting-remedies.ts';
 
 /** etcd does not start with an unknown flag: the pod restarts in a loop, now or after the next upgrade. */
@@ -26,6 +27,7 @@ export default configCheck({
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			yield* newerEtcd(process.version);
+			const isAssumed = process.origin === 'kubeadm' && etcdOf(root.document, around)?.source === 'newest';
 			for (const setting of process.settings) {
 				const { flag, nameSite, namePart, isVariable } = setting;
 				// Other checks report malformed names and unknown variables.
@@ -36,7 +38,10 @@ export default configCheck({
 					const fix = fixOf(process, setting, meant);
 					const remedy = adviseOnUnknownName(setting.written, meant && dashes + meant);
 					const problem = problemAt(nameSite, message, { part: namePart, fix, remedy });
-					yield asUnknown(problem, gapOf(process), isTypo(flag, nearest(flag, etcdFlagNames)));
+					// An older kubeadm brings an etcd that has the flag.
+					yield isAssumed && etcdFlag(flag)
+						? { ...problem, message: `${message} ${unversioned('Kubernetes').note}`, severity: 'warning' }
+						: asUnknown(problem, gapOf(process), isTypo(flag, nearest(flag, etcdFlagNames)));
 				}
 			}
 		}

@@ -3,8 +3,7 @@ import { problemAt, setFix, textsAt } from '../../analysis/config-tree.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { t } from '../../../base/localize.ts';
 import { asUnknown, isTypo, newerGapOf } from '../../schema/coverage.ts';
-
-const algorithms = ['RSA-2048', 'RSA-3072', 'RSA-4096', 'ECDSA-P256', 'ECDSA-P384'];
+import { keyAlgorithms } from '../../schema/kubernetes-versions.ts';
 
 /** kubeadm creates all keys of the cluster with this algorithm, and supports only these names. */
 export default configCheck({
@@ -15,8 +14,8 @@ export default configCheck({
 	kinds: ['kubeadm/ClusterConfiguration'],
 	*each(root, around) {
 		for (const site of textsAt(root, 'encryptionAlgorithm')) {
-			if (!algorithms.includes(site.text)) {
-				const meant = nearest(site.text, algorithms);
+			if (!keyAlgorithms.includes(site.text)) {
+				const meant = nearest(site.text, keyAlgorithms);
 				const fix = meant === undefined ? undefined : setFix(t('Use "{0}"', meant), site, meant);
 				const problem = problemAt(site, t('kubeadm does not support the algorithm "{0}".', site.text), { fix });
 				yield asUnknown(problem, newerGapOf(around), isTypo(site.text, meant));

@@ -158,6 +158,7 @@ export const etcdSettings = sentences({
 	'gate:StopGRPCServiceOnDefrag': 'Report NOT_SERVING during defragmentation, so that clients use another member',
 	'gate:TxnModeWriteWithSharedBuffer': 'Share the read buffer in write transactions instead of copying it',
 	'gate:FastLeaseKeepAlive': 'Renew leases without waiting for pending entries to be applied',
+	'gate:NonBlockingDefrag': 'Keep serving requests during most of a defragmentation',
 	'gate:PriorityRequest': 'Serve important requests first during overload',
 	'flag:ignored': 'Obsolete flag. etcd accepts it, but it has no effect.',
 });

@@ -90,6 +90,7 @@ export const featureGates: Readonly<Record<string, readonly string[]>> = {
 		'InitialCorruptCheck',
 		'LeaseCheckpoint',
 		'LeaseCheckpointPersist',
+		'NonBlockingDefrag',
 		'PriorityRequest',
 		'SetMemberLocalAddr',
 		'StopGRPCServiceOnDefrag',

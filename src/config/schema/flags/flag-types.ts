@@ -24,6 +24,13 @@ export function rangeProblem(
 			: undefined;
 }
 
+/** The words that kube-proxy takes instead of a range of addresses, with the first minor version of Kubernetes 1.x. */
+export const nodePortKeywords: ReadonlyMap<string, number> = new Map([
+	['primary', 31],
+	['localhost', 37],
+	['all', 37],
+]);
+
 /** Formats of items in flags of type string or list, with an example. */
 const formats: Readonly<Record<string, readonly [fits: (item: string) => boolean, example: string]>> = {
 	'cluster-cidr': [isSubnet, '10.244.0.0/16'],
@@ -34,7 +41,7 @@ const formats: Readonly<Record<string, readonly [fits: (item: string) => boolean
 	'min-compatibility-version': [isEmulated, '1.36'],
 	'node-ip': [item => parseAddress(item) !== undefined, '10.0.0.11'],
 	'node-labels': [item => /^[^=]+(?:=[\w.-]*)?$/.test(item), 'example.com/disk=ssd'],
-	'nodeport-addresses': [item => item === 'primary' || isSubnet(item), '10.0.0.0/24'],
+	'nodeport-addresses': [item => nodePortKeywords.has(item) || isSubnet(item), '10.0.0.0/24'],
 	'reserved-cpus': [item => /^\d+(?:-\d+)?$/.test(item), '0-3'],
 	'service-account-max-token-expiration': [isLongOrOff, '24h'],
 	'service-cluster-ip-range': [isSubnet, '10.96.0.0/12'],
@@ -65,7 +72,7 @@ const resourceMaps = new Map<string, readonly [keys: readonly string[], type: st
 ]);
 
 /** The first pair that stops the kubelet after its validation, when it sets up eviction and reserved resources. */
-export function resourceProblem(flag: string, text: string): string | undefined {
+export function resourceProblem(flag: string, text: string, minor = Infinity): string | undefined {
 	const [keys, type = ''] = resourceMaps.get(flag) ?? [];
 	if (keys === undefined) {
 		return undefined;
@@ -75,7 +82,7 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 		if (key === undefined || isPlaceholder(key) || isPlaceholder(value)) {
 			return undefined;
 		}
-		if (!keys.includes(key)) {
+		if (!keys.includes(key) && !(keys === reservable && minor >= 38 && key.startsWith('hugepages-'))) {
 			return t(
 				// The rule adds the key that was meant, with its quick fix.
 				'The kubelet has no resource or signal "{0}".',

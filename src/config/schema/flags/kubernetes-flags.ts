@@ -1,6 +1,7 @@
 import { memoize } from '../../../base/memoize.ts';
 import flagData from '../data/kubernetes-flags.json' with { type: 'json' };
 import { etcdFlag } from '../etcd/etcd-flags.ts';
+import { newestKubernetes } from '../kubernetes-versions.ts';
 
 /** A flag of a Kubernetes component. Versions are minor versions of Kubernetes 1.x. */
 export interface KubernetesFlag {
@@ -31,7 +32,7 @@ export interface KubernetesFlag {
 }
 
 export const oldestMinor = 24;
-export const newestMinor = 37;
+export const newestMinor = newestKubernetes.minor;
 
 // Safe because a test validates every entry.
 const flags = flagData as unknown as Readonly<Record<string, Readonly<Record<string, KubernetesFlag>>>>;

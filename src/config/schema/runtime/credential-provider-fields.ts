@@ -17,7 +17,7 @@ const tokenAttributes: FieldShapes = {
 	optionalServiceAccountAnnotationKeys: ['string'],
 };
 
-/** CredentialProviderConfig by API version. Source: the kubelet's `types.go` in Kubernetes 1.36. */
+/** CredentialProviderConfig by API version. Source: the kubelet's `types.go` in Kubernetes 1.38. */
 export const credentialProviderShapes: Readonly<Record<string, FieldShapes>> = {
 	'kubelet.config.k8s.io/v1alpha1': { providers: [provider] },
 	'kubelet.config.k8s.io/v1beta1': { providers: [provider] },

@@ -1,4 +1,5 @@
 import { rootOf, textAt, type Site } from '../../analysis/config-tree.ts';
+import { nodePortKeywords } from '../flags/flag-types.ts';
 import {
 	componentStrings,
 	contentType,
@@ -17,9 +18,8 @@ function detectsByClusterCidr({ document }: Site): boolean {
 	return ['', 'ClusterCIDR'].includes(textAt(rootOf(document), 'detectLocalMode') ?? '');
 }
 
-/** `primary` is new in Kubernetes 1.31. */
 const nodePortAddress: Grammar = (site, minor) =>
-	site.text === 'primary' && (minor ?? 31) >= 31 ? undefined : subnet(site, minor);
+	(nodePortKeywords.get(site.text) ?? NaN) <= (minor ?? Infinity) ? undefined : subnet(site, minor);
 
 /** Source: `Validate` of kube-proxy, which skips the fields of modes that are not in use. */
 export const kubeProxyStrings: Readonly<Record<string, StringRule>> = {

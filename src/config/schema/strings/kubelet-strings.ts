@@ -2,6 +2,7 @@ import { parseAddress } from '../../../base/formats/ip.ts';
 import { isImageRepository, isSubdomain } from '../../../base/formats/names.ts';
 import { parseUrl } from '../../../base/formats/url.ts';
 import { rootOf, textAt, type Site } from '../../analysis/config-tree.ts';
+import { keyAlgorithms } from '../kubernetes-versions.ts';
 import { componentStrings, contentType, dualStackSubnets, ipAddress, taintStrings } from './common-grammars.ts';
 import { asWarning, flagType, freeText, like, oneOf, type Grammar, type StringRule } from './grammar.ts';
 
@@ -19,7 +20,7 @@ function isCleanPath(text: string): boolean {
 
 /** Only sysctls of a namespace. Source: `GetNamespace` of k8s.io/component-helpers. */
 const sysctl =
-	/^(?:kernel[./](?:sem|shm(?:all|max|mni|_rmid_forced)?|msg(?:max|mnb|mni)?)\*?|(?:net|fs[./]mqueue)[./](?=.)[a-z\d_./-]*\*?)$/;
+	/^(?:kernel[./](?:domainname|sem|shm(?:all|max|mni|_rmid_forced)?|msg(?:max|mnb|mni)?)\*?|(?:net|user|fs[./]mqueue)[./](?=.)[a-z\d_./-]*\*?)$/;
 
 function isTracingEndpoint(text: string): boolean {
 	const url = parseUrl(text.includes('//') ? text : `dns://${text}`);
@@ -31,8 +32,14 @@ function hasTopologyPolicy({ document }: Site): boolean {
 	return (textAt(rootOf(document), 'topologyManagerPolicy') ?? 'none') !== 'none';
 }
 
-const topologyOption: Grammar = (site, minor) =>
-	flagType(site.path.at(-1) === 'max-allowable-numa-nodes' ? 'int' : 'bool')(site, minor);
+const topologyOptions: ReadonlyMap<string, Grammar> = new Map([
+	['prefer-closest-numa-nodes', flagType('bool')],
+	['max-allowable-numa-nodes', flagType('int')],
+	['numa-allocation-strategy', oneOf('none', 'most-allocated', 'least-allocated')],
+	['numa-score-weights', like('cpu=2,memory=1', /=/)],
+]);
+
+const topologyOption: Grammar = (site, minor) => topologyOptions.get(String(site.path.at(-1)))?.(site, minor);
 
 /** Source: `ValidateKubeletConfiguration`, and the code that reads the fields after it. */
 export const kubeletStrings: Readonly<Record<string, StringRule>> = {
@@ -54,6 +61,7 @@ export const kubeletStrings: Readonly<Record<string, StringRule>> = {
 	'allowedUnsafeSysctls.*': like('net.core.somaxconn', sysctl),
 	'authorization.mode': byFlag,
 	cgroupDriver: byFlag,
+	clientCertificateKeyAlgorithm: oneOf(...keyAlgorithms),
 	// The kubelet skips an entry that is not an address.
 	'clusterDNS.*': asWarning(ipAddress),
 	clusterDomain: asWarning(like('cluster.local', isDomain)),
@@ -67,6 +75,8 @@ export const kubeletStrings: Readonly<Record<string, StringRule>> = {
 		...['strict-cpu-reservation', 'prefer-align-cpus-by-uncorecache'],
 	),
 	'cpuManagerPolicyOptions.*': flagType('bool'),
+	'defaultPodSysctls.(key)': like('net.core.somaxconn', text => sysctl.test(text) && !text.endsWith('*')),
+	'defaultPodSysctls.*': freeText,
 	'enforceNodeAllocatable.*': byFlag,
 	hairpinMode: byFlag,
 	// The kubelet runs without its health endpoint.
@@ -82,7 +92,7 @@ export const kubeletStrings: Readonly<Record<string, StringRule>> = {
 	),
 	imageServiceEndpoint: 'config/cri-socket-invalid',
 	memoryManagerPolicy: byFlag,
-	memoryReservationPolicy: oneOf('None', 'TieredReservation'),
+	memoryReservationPolicy: oneOf('None', 'TieredReservation', 'Soft', 'Hard'),
 	podCIDR: asWarning(dualStackSubnets),
 	podLogsDir: like('/var/log/pods', isCleanPath, text => text.replace(/\/$/, '')),
 	'preloadedImagesVerificationAllowlist.*': like('registry.example.com/team/*', text =>
@@ -92,15 +102,13 @@ export const kubeletStrings: Readonly<Record<string, StringRule>> = {
 	'qosReserved.*': like('50%', /^(?:\d\d?|100)%$/),
 	'reservedMemory.*.limits.(key)': like('memory', /^(?:memory$|hugepages-)/),
 	reservedSystemCPUs: like('0-3,8', /^\d+(?:-\d+)?(?:,\d+(?:-\d+)?)*$/, text => text.replaceAll(' ', '')),
+	serverCertificateKeyAlgorithm: oneOf(...keyAlgorithms),
 	staticPodURL: asWarning(like('https://example.com/pods.yaml', /^https?:\/\/\S+$/i)),
 	swapBehavior: 'config/component-config-invalid',
 	'tlsCipherSuites.*': byFlag,
 	tlsMinVersion: byFlag,
 	topologyManagerPolicy: byFlag,
-	'topologyManagerPolicyOptions.(key)': asWarning(
-		oneOf('prefer-closest-numa-nodes', 'max-allowable-numa-nodes'),
-		hasTopologyPolicy,
-	),
+	'topologyManagerPolicyOptions.(key)': asWarning(oneOf(...topologyOptions.keys()), hasTopologyPolicy),
 	'topologyManagerPolicyOptions.*': asWarning(topologyOption, hasTopologyPolicy),
 	topologyManagerScope: byFlag,
 	'tracing.endpoint': like('localhost:4317', isTracingEndpoint, text => text.replace(/^https?:\/\//, '')),

@@ -20,7 +20,7 @@ interface KubeadmRole extends Omit<ObjectReference, 'apiVersion'> {
 	readonly subjects?: readonly RoleSubject[];
 }
 
-/** Written by `scripts/update-system-roles.ts`. */
+/** Written by `scripts/update-kubernetes.ts`. */
 const table: readonly KubeadmRole[] = data;
 
 export const kubeadmRoleFacts = ['roles', 'roleBindings', 'clusterRoles', 'clusterRoleBindings'] as const;

@@ -15,7 +15,7 @@ interface Row {
 	readonly minors: readonly number[];
 }
 
-/** Written by `scripts/update-system-roles.ts`. */
+/** Written by `scripts/update-kubernetes.ts`. */
 const table: {
 	readonly origins: Readonly<Record<string, string>>;
 	readonly bindings: readonly (Row & SystemBinding)[];

@@ -15,7 +15,9 @@ describe('an upgrade of a recorded cluster, with edited facts', () => {
 		['2.0.5', '1.36', /not recommended for Kubernetes 1\.36\.\n.*: 2\.2\.0\+, 2\.3\.0\+\./],
 		['2.0.5', '1.35', /not recommended for Kubernetes 1\.35\.\n.*: 2\.1\.5\+, 2\.2\.0\+\./],
 		['1.7.27', '1.35', /not recommended.*\n.*: 1\.7\.28\+/],
-		['2.3.1', '1.37', /containerd for Kubernetes 1\.37: Quorum has no list/],
+		['2.2.5', '1.37', /not recommended for Kubernetes 1\.37\.\n.*: 2\.3\.0\+, 2\.4\.0\+\./],
+		['2.3.1', '1.37'],
+		['2.3.1', '1.38', /containerd for Kubernetes 1\.38: Quorum has no list/],
 		['1.7.28', '1.35'],
 		['2.3.0', '1.35'],
 		['2.0.5-k3s1', '1.36'],
@@ -34,6 +36,30 @@ describe('an upgrade of a recorded cluster, with edited facts', () => {
 		);
 		assert.match(text, /The files of the kubelet on /);
 		assert.doesNotMatch(text, /use\s+--ssh/);
+	});
+
+	it('blocks 1.38 for an init container with a higher limit than its pod, and names pods with env files', () => {
+		const podOf = (name, spec) => ({
+			apiVersion: 'v1',
+			kind: 'Pod',
+			metadata: { name, namespace: 'shop', uid: name },
+			spec,
+		});
+		const limited = memory => ({
+			containers: [],
+			resources: { limits: { memory: '1Gi' } },
+			initContainers: [{ name: 'a', resources: { limits: { cpu: '4', memory } } }],
+		});
+		const pods = [
+			podOf('above', limited('1025Mi')),
+			podOf('equal', limited('1024Mi')),
+			podOf('env', { containers: [{ name: 'a', env: [{ name: 'A', valueFrom: { fileKeyRef: { key: 'A' } } }] }] }),
+		];
+		const named = to =>
+			checkCluster(to, facts => facts.pods.objects.push(...pods))
+				.items.filter(({ check, message }) => check === undefined && message.includes('Pod/shop/'))
+				.map(({ severity, message }) => `${severity} ${message.match(/Pod\/shop\/\w+/g)}`);
+		assert.deepEqual([named('1.38'), named('1.37')], [['error Pod/shop/above', 'info Pod/shop/env'], []]);
 	});
 
 	it('blocks for a pod with a gitRepo volume, and warns of a FlexVolume', () => {

@@ -143,6 +143,37 @@ describe('the notes of a release', () => {
 		assert.deepEqual(found, ['removed config/feature-gate-unknown']);
 	});
 
+	it('block the feature gates that 1.38 has removed', () => {
+		const text = file(
+			clusterOfVersion(
+				'v1.37.4',
+				apiServer({ 'feature-gates': 'DynamicResourceAllocation=true' }),
+				manager({ 'feature-gates': 'SeparateTaintEvictionController=true' }),
+			),
+			kubelet('featureGates: {NodeSwap: true}'),
+		);
+		assert.deepEqual(check('1.38', { 'k.yaml': text }).found, Array(3).fill('removed config/component-gate-invalid'));
+		assert.deepEqual(check('1.37', { 'k.yaml': text }).found, []);
+	});
+
+	it('warn of large OIDC keys in 1.38 only if the API server has an issuer', () => {
+		const oidc = apiServer({ 'oidc-issuer-url': 'https://id.example.com', 'oidc-client-id': 'k' });
+		const judge = (to, ...lines) => severitiesOf(check(to, from('v1.37.4', ...lines)), /OIDC/);
+		assert.deepEqual([judge('1.38', oidc), judge('1.38'), judge('1.37', oidc)], [['warning'], [], []]);
+	});
+
+	it('name the ipvs mode in each upgrade from the one that deprecates it', () => {
+		const proxy = 'apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: ipvs\n';
+		const lines = (version, to) =>
+			check(to, { ...from(version), 'proxy.yaml': proxy })
+				.items.filter(({ remedy }) => remedy.includes('nftables'))
+				.map(({ location }) => `${location.file}:${location.line}`);
+		assert.deepEqual(
+			[lines('v1.33.4', '1.34'), lines('v1.34.3', '1.35'), lines('v1.36.4', '1.37')],
+			[[], ['proxy.yaml:3'], ['proxy.yaml:3']],
+		);
+	});
+
 	it('give SELinuxMount an item of its own', () => {
 		const items = check('1.37', from('v1.36.1')).items.filter(({ message }) => /SELinuxMount\b/.test(message));
 		assert.deepEqual(

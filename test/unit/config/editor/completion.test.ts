@@ -153,12 +153,21 @@ describe('Completion', () => {
 
 	it('offers the Kubernetes versions that accept the API version', () => {
 		const versions = (api: string, targets?: Targets) => labels(cluster(api, 'kubernetesVersion: |'), targets);
-		assert.deepEqual(versions('v1beta4'), ['v1.36.0', 'v1.35.0', 'v1.34.0', 'v1.33.0', 'v1.32.0', 'v1.31.0']);
+		assert.deepEqual(versions('v1beta4'), [
+			'v1.38.0',
+			'v1.37.0',
+			'v1.36.0',
+			'v1.35.0',
+			'v1.34.0',
+			'v1.33.0',
+			'v1.32.0',
+			'v1.31.0',
+		]);
 		assert.equal(versions('v1beta2')[0], 'v1.26.0');
 		assert.equal(versions('v1beta4', { kubernetes: '1.33.4' })[0], 'v1.33.4');
-		assert.equal(versions('v1beta4', { kubernetes: '1.29.4' })[0], 'v1.36.0');
+		assert.equal(versions('v1beta4', { kubernetes: '1.29.4' })[0], 'v1.38.0');
 		const plane = 'apiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlane\nspec:\n  version: |\n';
-		assert.equal(labels(plane)[0], 'v1.36.0');
+		assert.equal(labels(plane)[0], 'v1.38.0');
 	});
 
 	it('offers skeletons in an empty file, and the missing ones in an empty document', () => {

@@ -57,7 +57,7 @@ describe('Hovers', () => {
 		assert.match(hovered(cluster('v1beta2', 'use|HyperKubeImage: true')), /v1beta3/);
 		assert.match(
 			hovered(cluster('v1beta4', 'encryption|Algorithm: RSA-2048')),
-			/Values: .*`ECDSA-P384`\. \/ Since v1beta4\./,
+			/Values: .*`ML-DSA-87`\. \/ Since v1beta4\./,
 		);
 		assert.match(
 			hovered(cluster('v1beta4', 'etcd: {external: {http|Endpoints: []}}')),

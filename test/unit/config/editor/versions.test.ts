@@ -24,7 +24,7 @@ describe('The target versions of a file', () => {
 			shown(text, { kubernetes: '1.30' }) ?? '',
 			/^kubeadm v1beta3 · Kubernetes 1\.30 · etcd 3\.5 \| .*setting/,
 		);
-		assert.match(shown(text) ?? '', /Kubernetes 1\.36.*is assumed/);
+		assert.match(shown(text) ?? '', /Kubernetes 1\.38.*is assumed/);
 	});
 
 	it('do not exist for other files', () => {

@@ -7,7 +7,7 @@ import { kubeletCases } from './kubelet-cases.ts';
 /** `severity check: text of the line` for each finding. */
 function found(text) {
 	return findings(text)
-		.filter(({ check }) => !/flag-deprecated|etcd-version-with-known-bug/.test(check))
+		.filter(({ check }) => !/(?:flag|ipvs)-deprecated|etcd-version-with-known-bug/.test(check))
 		.map(
 			({ severity, check, location }) =>
 				`${severity} ${check.slice(7)}: ${text.split('\n')[(location?.line ?? 0) - 1]}`,

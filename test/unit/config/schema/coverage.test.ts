@@ -48,7 +48,7 @@ describe('a name that the tables do not have', () => {
 		['unknown-kind', 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: FrobnicateWidgets\n'],
 		['api-version-unsupported', cluster('', 'v1')],
 		['api-version-unsupported', kubelet('', 'v1')],
-		['encryption-algorithm-invalid', cluster('encryptionAlgorithm: ML-DSA-65')],
+		['encryption-algorithm-invalid', cluster('encryptionAlgorithm: Frobnicate-512')],
 		['field-of-another-version', cluster('apiServer: {timeoutForControlPlane: 1m}')],
 		['feature-gate-unknown', cluster('featureGates: {FrobnicateWidgets: true}')],
 		['component-config-invalid', kubelet('memorySwap: {swapBehavior: Frobnicate}')],

@@ -98,7 +98,7 @@ describe('string fields of kubeadm, the kubelet and kube-proxy', () => {
 		it(`give one finding for a bad value in ${kind} of ${apiVersion}, or none as free text`, function () {
 			this.timeout(30_000);
 			const lint = document =>
-				findings(JSON.stringify({ apiVersion, kind, ...document }), { kubernetes: '1.36.3' }).filter(
+				findings(JSON.stringify({ apiVersion, kind, ...document }), { kubernetes: '1.38.0' }).filter(
 					({ severity, anchor }) => severity !== 'info' && anchor?.path?.[0] !== 'apiVersion',
 				);
 			const wrong = fields.flatMap(({ pattern, entry, rule }) => {

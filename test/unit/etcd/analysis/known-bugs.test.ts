@@ -55,11 +55,11 @@ describe('known bugs', () => {
 			assert.equal(minorOf(version(patch.version)), minorOf(version(text)));
 			assert.equal(bugsOf(patch.version).length, patch.remaining, text);
 		}
-		assert.equal(knownBugsOf(version('3.6.17')).patch, undefined);
+		assert.equal(knownBugsOf(version('3.6.18')).patch, undefined);
 	});
 
 	it('are empty for an unknown version', () => {
-		assert.deepEqual(bugsOf('3.7.4'), []);
+		assert.deepEqual(bugsOf('3.7.5'), []);
 		assert.deepEqual(bugsOf('3.9.0'), []);
 	});
 });

@@ -20,20 +20,20 @@ function running(...texts: readonly string[]): Facts {
 
 describe('etcd/version-with-known-bug', () => {
 	it('passes for a version without known bugs', () => {
-		isQuiet(check, running('3.7.4'));
+		isQuiet(check, running('3.7.5'));
 	});
 
 	it('reports bugs without a fix in the release line as information', () => {
-		const finding = onlyFinding(check, running('3.6.17'));
+		const finding = onlyFinding(check, running('3.6.18'));
 		assert.equal(finding.severity, 'info');
-		assert.match(finding.message, /3\.7\.4/);
+		assert.match(finding.message, /3\.7\.5/);
 	});
 
 	it('reports data corruption as an error, with the three worst bugs and their fixes', () => {
 		const finding = onlyFinding(check, running('3.5.2'));
 		assert.equal(finding.severity, 'error');
 		assert.match(finding.message, /etcd 3\.5\.2.*m1.*has known bugs: a crash under load.*more/);
-		assert.match(finding.message, /Version 3\.5\.\d+ fixes some of them, and 3\.7\.4 fixes all/);
+		assert.match(finding.message, /Version 3\.5\.\d+ fixes some of them, and 3\.7\.5 fixes all/);
 		assert.deepEqual(finding.subject, { kind: 'cluster' });
 	});
 
@@ -53,7 +53,7 @@ describe('etcd/version-with-known-bug', () => {
 	});
 
 	it('is unknown if a member does not respond', () => {
-		const { statuses } = running('3.7.4');
+		const { statuses } = running('3.7.5');
 		assert.match(
 			unknownReason(check, factsOf({ statuses: except(statuses, 1, silent(1, 'tcp', 'refused')) })),
 			/m1 .*refused/,
