@@ -19,6 +19,8 @@ export interface KubernetesObject {
 const magic = [0x6b, 0x38, 0x73, 0x00];
 /** No separate limit: the size of the value limits the number of fields. */
 const maxFields = Infinity;
+/** Some messages contain themselves, such as the templates of a Workload. Quorum default. */
+const maxDepth = 64;
 /** A byte order mark at the start of a value is part of it. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
@@ -72,7 +74,7 @@ function unwrap(bytes: Uint8Array) {
 
 function objectIn(bytes: Uint8Array, skipped: Reading['skipped']): KubernetesObject {
 	const { apiVersion, kind, reference, raw } = unwrap(bytes);
-	const reading: Reading = { unknownFields: 0, skipped };
+	const reading: Reading = { unknownFields: 0, depth: 0, skipped };
 	const isWhole = messageShape(reference) !== undefined;
 	const content = isWhole ? messageValue(raw, reference, reading) : metadataOf(raw, reading);
 	return {
@@ -99,6 +101,7 @@ function metadataOf(raw: Uint8Array, reading: Reading): Json {
 
 interface Reading {
 	unknownFields: number;
+	depth: number;
 	readonly skipped: ReadonlySet<string> | undefined;
 }
 
@@ -107,6 +110,9 @@ function messageValue(bytes: Uint8Array, reference: string, reading: Reading): J
 	const fields = decodeFields(bytes, maxFields);
 	if (own) {
 		return own(fields);
+	}
+	if (++reading.depth > maxDepth) {
+		throw new RangeError('The message is nested too deeply.');
 	}
 	const shape = messageShape(reference);
 	const object: Record<string, Json> = {};
@@ -118,6 +124,7 @@ function messageValue(bytes: Uint8Array, reference: string, reading: Reading): J
 			addField(object, field, values, reading);
 		}
 	}
+	reading.depth--;
 	reading.unknownFields += fields.size - known;
 	return shape?.isList ? (Object.values(object)[0] ?? []) : object;
 }

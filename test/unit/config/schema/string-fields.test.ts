@@ -31,6 +31,7 @@ function findEntry(name, path) {
 		cpuManagerPolicyOptions: ['full-pcpus-only', 'true'],
 		evictionSoftGracePeriod: ['memory.available', '1m'],
 		featureGates: ['', true],
+		defaultPodSysctls: ['net.core.somaxconn', '1024'],
 		qosReserved: ['memory', '50%'],
 		topologyManagerPolicyOptions: ['prefer-closest-numa-nodes', 'true'],
 	};

@@ -216,10 +216,20 @@ describe('the table of messages', () => {
 		}
 	});
 
-	it('has no recursive messages, which limits the depth of an object', () => {
+	it('limits the depth of an object whose message contains itself', () => {
+		const nested = (depth: number): ProtoField[] => (depth === 0 ? [[1, 'leaf']] : [[9, nested(depth - 1)]]);
+		const decode = (depth: number) =>
+			decodeKubernetes(kubernetesBytes('scheduling.k8s.io/v1beta1', 'Workload', metadata, [2, [[3, nested(depth)]]]));
+		assert.match(JSON.stringify(decode(5)?.object), /"name":"leaf"/);
+		assert.equal(decode(100), undefined);
+	});
+
+	it('has recursive messages only through lists, so that an empty message ends', () => {
 		const visit = (reference: string, above: readonly string[]): void => {
 			assert.ok(!above.includes(reference), [...above, reference].join(' > '));
-			const types = [...(messageShape(reference)?.fields.values() ?? [])].map(({ type }) => type);
+			const types = [...(messageShape(reference)?.fields.values() ?? [])]
+				.filter(({ type, many }) => type !== reference || many !== 'list')
+				.map(({ type }) => type);
 			new Set(types.filter(type => type.length > 1)).forEach(type => visit(type, [...above, reference]));
 		};
 		messageReferences()
