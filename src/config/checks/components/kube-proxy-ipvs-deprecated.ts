@@ -1,4 +1,3 @@
-import { t } from '../../../base/localize.ts';
 import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt } from '../../analysis/config-tree.ts';
 import { componentKinds, componentsOf } from '../../schema/components.ts';
