@@ -44,12 +44,13 @@ export async function ensureDrillNodes({ withOlder = false } = {}) {
 	const kubernetes = await ensureCommands([...commands, 'kube-proxy']);
 	const coredns = await ensureCoreDns();
 	const older = withOlder ? await ensureOlderCommands([...commands, 'kube-proxy']) : undefined;
-	const name = [older?.version, kubernetes.version, etcd.version, coredns.version, packagesTag]
+	const morePackages = ['systemd', 'sudo'];
+	const name = [older?.version, kubernetes.version, etcd.version, coredns.version, packagesTag, ...morePackages]
 		.filter(Boolean)
 		.join('-');
 	const root = join(cacheDir(), 'drill-nodes', name, 'root');
 	const fresh = await publish(dirname(root), draft =>
-		makeNodeRoot(draft, { kubernetes, etcd, coredns, older, morePackages: ['systemd'] }),
+		makeNodeRoot(draft, { kubernetes, etcd, coredns, older, morePackages }),
 	);
 	return { root, version: kubernetes.version, etcd, dnsVersion: coredns.version, source: fresh ? 'made' : 'cache' };
 }

@@ -14,6 +14,7 @@ import {
 import { basename, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { endChild, run, start } from '../../scripts/setup/exec.mjs';
+import { ensureSshd } from '../../scripts/setup/sshd.mjs';
 import { makeCgroups, removeCgroup } from '../support/cgroups.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import type { Evidence, Fixed, Host } from './drill.ts';
@@ -24,6 +25,14 @@ const path = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** Five changes, each with its way back. */
 const fixSeconds = '1500';
+
+/** The administrator, who needs sudo. */
+const addUser = `echo ops:x:61001:61001::/var/lib/ops:/bin/bash >>/etc/passwd
+	echo ops:x:61001: >>/etc/group
+	echo 'ops:*:20000::::::' >>/etc/shadow
+	install -d -o ops /var/lib/ops
+	printf '%s\\n' 'Defaults !fqdn, secure_path="${path}"' 'ops ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers
+	chmod 440 /etc/sudoers`;
 
 export const unusedAddress = `${subnet}.99`;
 export const workstationAddress = `${subnet}.1`;
@@ -62,6 +71,7 @@ export class Machines {
 	}
 
 	async start({ names, script, programs, hasNames, args = [] }: Plan): Promise<void> {
+		await ensureSshd();
 		chmodSync(this.dir, 0o755);
 		const planned = names.map((name, index) => ({ name, address: `${subnet}.1${index + 1}` }));
 		const namesOf = (some: typeof planned) =>
@@ -208,7 +218,7 @@ export class Machines {
 			await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, key)]);
 		writeFileSync(join(dir, 'known_hosts'), `* ${readFileSync(join(dir, 'host_key.pub'), 'utf8')}`);
 		const options = [
-			'User root',
+			'User ops',
 			`IdentityFile ${dir}/key`,
 			'IdentitiesOnly yes',
 			`UserKnownHostsFile ${dir}/known_hosts`,
@@ -225,7 +235,7 @@ export class Machines {
 		mkdirSync(join(folder, 'bin'), { recursive: true });
 		Object.entries(programs).forEach(([command, file]) => symlinkSync(file, join(folder, 'bin', command)));
 		const keys = [`HostKey ${this.dir}/host_key`, `AuthorizedKeysFile ${this.dir}/key.pub`];
-		const options = [...keys, 'PermitRootLogin yes', 'StrictModes no', 'UsePAM no', `SetEnv PATH=${path}`];
+		const options = [...keys, 'PermitRootLogin no', 'StrictModes no', 'UsePAM no', `SetEnv PATH=${path}`];
 		writeFileSync(join(folder, 'sshd_config'), `${options.join('\n')}\n`);
 		const cgroups = makeCgroups(`${basename(this.dir)}-${name}`, this.#usesCgroupV1);
 		this.#cgroups.push(...cgroups);
@@ -243,6 +253,7 @@ export class Machines {
 			run: (script, input) => this.#enter(pid, [...namespaces, '--root', '--wd'], script, input),
 		};
 		await this.run(`ip link add ${name} type veth peer name eth0 netns ${pid}; ip link set ${name} master br0 up`);
+		await host.run(addUser);
 		await host.run(`ip addr add ${address}/24 dev eth0; ip link set eth0 up; ip link set lo up
 			until systemctl is-active --quiet ssh systemd-journald 2>/dev/null; do sleep 0.1; done`);
 		return host;

@@ -14,6 +14,7 @@ import type { ChangeContext, PreparedChanges } from '../../changes/request.ts';
 import { openRoute } from '../kubernetes/api-route.ts';
 import { LiveObjects } from '../kubernetes/live-objects.ts';
 import { tryChange } from '../kubernetes/object-write.ts';
+import { logInToNode } from './node-login.ts';
 
 /** Reads the objects again, tries the changes in a dry run, and makes their steps. Changes nothing. */
 export function prepareObjectChanges(
@@ -35,7 +36,7 @@ export async function withLiveObjects<T>(
 	work: (live: LiveObjects, route: ApiRoute, hosts: readonly SshHost[]) => Promise<T>,
 ): Promise<T> {
 	const { signal } = context;
-	const { way, logins } = chooseWay(context);
+	const { way, logins } = await chooseWay(context);
 	const cluster = await openRoute(way, logins, signal);
 	try {
 		const clusterId = await readKubernetesClusterId(cluster, signal);
@@ -64,7 +65,8 @@ interface Way {
 }
 
 /** The user's own context if there is one. Otherwise the kubeconfig of a node, with which the diagnosis has read the objects. */
-function chooseWay({ target: { through, nodes }, run }: ChangeContext): Way {
+async function chooseWay({ target, run, signal }: ChangeContext): Promise<Way> {
+	const { through, nodes } = target;
 	if (through || !nodes) {
 		return { way: { ...through, ...(through?.file !== undefined && { file: resolve(through.file) }) }, logins: [] };
 	}
@@ -77,5 +79,7 @@ function chooseWay({ target: { through, nodes }, run }: ChangeContext): Way {
 	if (!login || server === undefined) {
 		throw new ExpectedError(t('The plan does not define an SSH connection to {0}.', admin.node.name));
 	}
-	return { way: { file, node: { host: login.ssh.name, server } }, logins: [login] };
+	// Steps that change this node share its entry in the plan.
+	const own = admin.node.state.isRoot ? (await logInToNode(target, run, admin.node.name, signal)).login : login;
+	return { way: { file, node: { host: own.ssh.name, server } }, logins: [own] };
 }
