@@ -1,3 +1,4 @@
+import { inOneRun } from '../net/route/one-run.ts';
 import { capiCommand } from './capi-command.ts';
 import { collectCommand } from './collect-command.ts';
 import { completionCommand } from './completion-command.ts';
@@ -37,6 +38,10 @@ export const allCommands = [
 	completionCommand,
 ];
 
+/** These run until they are stopped, so each of their diagnoses logs in by itself. */
+const lasting: readonly (string | undefined)[] = ['watch', 'mcp', 'serve'];
+
 export function run(args: readonly string[]): Promise<number> {
-	return runProgram(args, allCommands);
+	const start = (): Promise<number> => runProgram(args, allCommands);
+	return lasting.includes(args[0]) ? start() : inOneRun(start);
 }

@@ -35,7 +35,6 @@ export async function runPlan(
 	id: string,
 	...command: readonly string[]
 ): Promise<{ stdout: string; journal: Journal }> {
-	// A short path, as in a home folder: ssh shares connections only if the path of its socket fits.
 	const state = makeTempDir('r');
 	const { code, stdout, stderr } = await cluster.quorum(
 		{ XDG_STATE_HOME: state },

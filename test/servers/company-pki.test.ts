@@ -23,7 +23,7 @@ describe('A host with the certificates of an intermediate CA', function () {
 		foreign = await makePki(join(pki.dir, 'foreign'), { hasRoot: true });
 		// Short enough for a socket.
 		session = new HostSession({ name: 'cp-1', destination: 'cp-1', configFile: hosts.configFile, sudo: false });
-		tunnel = new Tunnel(session);
+		tunnel = new Tunnel(session, 'cp-1');
 	});
 	after(async () => {
 		await Promise.all([hosts?.close(), cluster?.close()]);

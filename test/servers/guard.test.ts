@@ -28,7 +28,7 @@ describe('The guard of a start of etcd', function () {
 		]);
 	/** Runs only the step that changes, as a plan does before it is killed. */
 	async function change(plan) {
-		const executor = nodeExecutor(plan, {}, join(changes.folder, 'ssh'));
+		const executor = nodeExecutor(plan, {});
 		const signal = AbortSignal.timeout(200_000);
 		const { action } = plan.steps.find(step => step.action.operation === 'change');
 		await executor.act(action, { deadline: signal, cancelled: signal, timeoutMs: 200_000, tell: () => undefined });

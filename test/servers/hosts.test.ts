@@ -30,7 +30,7 @@ async function surveyOf(cluster: StaticPodCluster, entries: readonly object[], l
 }
 
 function shellOf({ hosts }: StaticPodCluster, name: string) {
-	const login = { secrets: undefined, signal: face().signal, sharing: join(hosts.dir, 'state', 'ssh') };
+	const login = { secrets: undefined, signal: face().signal };
 	return openRootShell({ name, destination: name, configFile: hosts.configFile, sudo: false }, login);
 }
 

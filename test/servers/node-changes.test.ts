@@ -37,7 +37,7 @@ describe('A change to a host with etcd under systemd', function () {
 	const act = (plan, action) => {
 		const signal = AbortSignal.timeout(200_000);
 		const run = { deadline: signal, cancelled: signal, timeoutMs: 200_000, tell: () => undefined };
-		const executor = nodeExecutor(plan, {}, join(changes.folder, 'ssh'));
+		const executor = nodeExecutor(plan, {});
 		return executor.act(action, run).finally(executor.close);
 	};
 	const stepOf = (plan, kind: string) => plan.steps.find(({ id }) => id.startsWith(`${kind}-`));

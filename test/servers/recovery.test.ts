@@ -313,7 +313,6 @@ describe('Recovery', function () {
 				backedup_manifest: '/etc/kubernetes/etcd.yaml',
 			}));
 			writeFileSync(hostsFile, JSON.stringify(entries));
-			// ssh shares connections only if the path of its socket is short.
 			const env = { XDG_STATE_HOME: makeTempDir('s') };
 			const common = ['--hosts', hostsFile, '--ssh-config', hosts.configFile, '--lost', 'cp-2', '--lost', 'cp-3'];
 			// Packed as by K3s, so that each process that resumes the plan has to unpack it again.

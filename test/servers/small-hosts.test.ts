@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { sqliteCase } from '../../src/host/state/sqlite.ts';
 import { HostSession } from '../../src/net/ssh/session.ts';
-import { runOnHost } from '../../src/net/ssh/ssh.ts';
+import { runOnHost } from '../support/run-on-host.ts';
 import { diagnose, type JsonReport } from '../support/command-line.ts';
 import { freePort } from '../support/ports.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
@@ -22,8 +22,7 @@ describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox @release', funct
 			.map(({ check, verdict }) => `${check} ${verdict}`);
 
 	async function reportWith(configFile: string): Promise<JsonReport> {
-		// Too long for the socket of a shared connection.
-		const env = { XDG_STATE_HOME: join(cluster.hosts.dir, 'state'.repeat(20)) };
+		const env = { XDG_STATE_HOME: join(cluster.hosts.dir, 'state') };
 		return (await diagnose(['--ssh', 'cp-1', '--ssh-config', configFile, '--window', '0'], [], env)).report;
 	}
 
@@ -44,7 +43,7 @@ describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox @release', funct
 	});
 	after(() => cluster.close());
 
-	it('logs in once without connection sharing', () => {
+	it('logs in once', () => {
 		assert.deepEqual(
 			[usual.members.map(({ reachable }) => reachable), cluster.host('cp-1').loginsOf('ops')],
 			[[true], 1],
@@ -86,10 +85,12 @@ describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox @release', funct
 		await onHost(`sed -i '/^ops:/s,/bin/bash,/bin/sh,' /etc/passwd; mount --bind /dev/null /bin/bash`);
 		const session = new HostSession({ name: 'cp-1', destination: 'cp-1', configFile: dropbearConfig, sudo: false });
 		const script = 'bash -c true 2>/dev/null || echo "no bash $1"; cat; exit 4';
-		const running = ['a', 'b'].map(word => session.run(['sh', '-c', script, 'sh', word], AbortSignal.timeout(20_000)));
+		const running = ['a', 'b'].map(word =>
+			session.run(['sh', '-c', script, 'sh', word], AbortSignal.timeout(20_000), { stdin: word }),
+		);
 		assert.deepEqual(
 			await Promise.all(running).finally(() => session.close()),
-			['a', 'b'].map(word => ({ code: 4, stdout: `no bash ${word}\n`, stderr: '' })),
+			['a', 'b'].map(word => ({ code: 4, stdout: `no bash ${word}\n${word}`, stderr: '' })),
 		);
 	});
 });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { run } from '../../scripts/setup/exec.mjs';
 import { ensureSshd } from '../../scripts/setup/sshd.mjs';
+import { inOneRun } from '../../src/net/route/one-run.ts';
 import { HostSession } from '../../src/net/ssh/session.ts';
 import type { HostSecrets } from '../../src/net/ssh/ssh-host.ts';
-import { runOnHost } from '../../src/net/ssh/ssh.ts';
+import { runOnHost } from '../support/run-on-host.ts';
 import { freePort } from '../support/ports.ts';
 import { startSshHosts, type SshHosts, type TestHost } from '../support/ssh-hosts.ts';
 
@@ -15,7 +15,6 @@ const password = 'open sesame';
 describe('ssh through a jump host', function () {
 	this.timeout(60_000);
 	let hosts: SshHosts, jump: TestHost, staging: TestHost, production: TestHost;
-	let sharing: string;
 	/** By host: the port of a second sshd, which asks through PAM with keyboard-interactive. */
 	const pamPorts = new Map<TestHost, number>();
 
@@ -37,7 +36,7 @@ describe('ssh through a jump host', function () {
 		return path;
 	}
 
-	async function askName(configFile: string, more: { secrets?: HostSecrets; sharing?: string } = {}): Promise<string> {
+	async function askName(configFile: string, more: { secrets?: HostSecrets } = {}): Promise<string> {
 		return (await runOnHost(hostOf(configFile), ['cat', '/etc/site'], { signal: signal(), ...more })).stdout;
 	}
 
@@ -61,48 +60,30 @@ describe('ssh through a jump host', function () {
 		}
 		writeFileSync(hosts.knownHosts, known.join(''));
 	});
-	// Short enough for a socket.
-	beforeEach(() => (sharing = mkdtempSync('/tmp/q-')));
-	afterEach(() => rmSync(sharing, { recursive: true }));
 	after(() => hosts?.close());
 
-	describe('shares a connection', () => {
-		const through = (port: number | string) => [
+	it('shares a session only for the same configuration', async () => {
+		const through = (port: number) => [
 			'HostKeyAlias either',
 			`ProxyCommand ssh -F ${join(hosts.dir, 'ssh_config')} -W 127.0.0.1:${port} jump`,
 		];
-
-		it('only for the same configuration, and removes the sockets afterward', async () => {
-			const first = configure('first', through(staging.port));
-			const second = configure('second', through(production.port));
-			const logins = staging.loginsOf('ops');
-			assert.equal(await askName(first, { sharing }), 'staging');
-			assert.equal(await askName(second, { sharing }), 'production');
-			assert.equal(await askName(first, { sharing }), 'staging');
-			assert.equal(staging.loginsOf('ops'), logins + 1);
-			assert.equal(readdirSync(sharing).length, 2);
-			await setTimeout(17_000);
-			assert.deepEqual(readdirSync(sharing), []);
+		const first = configure('first', through(staging.port));
+		const second = configure('second', through(production.port));
+		const logins = staging.loginsOf('ops');
+		await inOneRun(async () => {
+			assert.equal(await askName(first), 'staging');
+			assert.equal(await askName(second), 'production');
+			assert.equal(await askName(first), 'staging');
 		});
+		assert.equal(staging.loginsOf('ops'), logins + 1);
+	});
 
-		it('not after the file names another address for the jump host', async () => {
-			const ofNode = [`Port ${staging.port}`, 'ProxyJump jump'];
-			assert.equal(await askName(configure('edited', ofNode), { sharing }), 'staging');
-			const logins = production.loginsOf('ops');
-			assert.equal(await askName(configure('edited', ofNode, [`Port ${production.port}`]), { sharing }), 'staging');
-			assert.equal(production.loginsOf('ops'), logins + 1);
-		});
-
-		it('not with another process, whose environment can lead elsewhere', async () => {
-			const host = hostOf(configure('by-variable', through('$SITE_PORT')));
-			const script = `import { runOnHost } from ${JSON.stringify(import.meta.resolve('../../src/net/ssh/ssh.ts'))};
-				const access = { signal: AbortSignal.timeout(20_000), sharing: ${JSON.stringify(sharing)} };
-				console.log((await runOnHost(${JSON.stringify(host)}, ['cat', '/etc/site'], access)).stdout);`;
-			for (const { name, port } of [staging, production]) {
-				const output = await run('env', [`SITE_PORT=${port}`, process.execPath, '--input-type=module', '-e', script]);
-				assert.equal(output.trim(), name);
-			}
-		});
+	it('follows the edited configuration in the next run', async () => {
+		const ofNode = [`Port ${staging.port}`, 'ProxyJump jump'];
+		assert.equal(await inOneRun(() => askName(configure('edited', ofNode))), 'staging');
+		const logins = production.loginsOf('ops');
+		assert.equal(await inOneRun(() => askName(configure('edited', ofNode, [`Port ${production.port}`]))), 'staging');
+		assert.equal(production.loginsOf('ops'), logins + 1);
 	});
 
 	for (const method of ['password', 'keyboard-interactive']) {
@@ -118,7 +99,6 @@ describe('ssh through a jump host', function () {
 				const ofNode = [...asking(staging), `${proxy} ${route}`];
 				const secrets = { password };
 				assert.equal(await askName(configure(name, ofNode), { secrets }), 'staging');
-				assert.equal(await askName(configure(name, ofNode), { secrets, sharing }), 'staging');
 
 				const logins = jump.loginsOf('ops');
 				const refused = configure(name, ofNode, [...asking(jump), 'NumberOfPasswordPrompts 1']);

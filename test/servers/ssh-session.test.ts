@@ -6,7 +6,7 @@ import { buffer } from 'node:stream/consumers';
 import { run } from '../../scripts/setup/exec.mjs';
 import { HostSession } from '../../src/net/ssh/session.ts';
 import type { HostSecrets, SshHost } from '../../src/net/ssh/ssh-host.ts';
-import { runOnHost } from '../../src/net/ssh/ssh.ts';
+import { runOnHost } from '../support/run-on-host.ts';
 import { startSshHosts, type SshHosts } from '../support/ssh-hosts.ts';
 
 describe('One login to a host', () => {
@@ -61,7 +61,6 @@ describe('One login to a host', () => {
 		const script = ['sh', '-c', 'id -u; echo "$http_proxy"; echo "$PATH" | grep -c :/opt/bin:'];
 		assert.equal((await open().run(script, signal())).stdout, '0\n\n1\n');
 		assert.equal((await open({ user: 'guest' }).run(script, signal())).stdout, '61002\n\n1\n');
-		assert.equal((await runOnHost(host({ sudo: true }), script, { signal: signal() })).stdout, '0\n\n1\n');
 	});
 
 	it('asks for a password once, and does not repeat a wrong one', async () => {
@@ -112,7 +111,7 @@ describe('One login to a host', () => {
 			const [session, before] = [open({ configFile }), logins()];
 			assert.equal((await session.run(['id', '-u'], signal())).stdout, '0\n');
 			session.close();
-			const step = await runOnHost(host({ configFile }), ['cat'], { signal: signal(), stdin: 'a', sharing: folder });
+			const step = await runOnHost(host({ configFile }), ['cat'], { signal: signal(), stdin: 'a' });
 			assert.deepEqual([step.stdout, logins(), readdirSync(folder)], ['a', before, ['user-ops']]);
 			await run('ssh', ['-F', withKey, '-O', 'exit', 'cp-1']);
 		} finally {

@@ -45,7 +45,7 @@ describe('Tunnel', () => {
 			await hosts.run('cp-1', `cat >/root/${name}`, text);
 		}
 		session = new HostSession({ name: 'cp-1', destination: 'cp-1', configFile: hosts.configFile, sudo: false });
-		tunnel = new Tunnel(session);
+		tunnel = new Tunnel(session, 'cp-1');
 	});
 	after(async () => {
 		await Promise.all([hosts.close(), cluster.close()]);

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runOnHost } from '../../src/net/ssh/ssh.ts';
+import { runOnHost } from '../support/run-on-host.ts';
+import { shellOn } from '../../src/host/node/shell.ts';
 import type { SshHost } from '../../src/net/ssh/ssh-host.ts';
 import { startSshHosts, type SshHosts } from '../support/ssh-hosts.ts';
 
-describe('runOnHost', () => {
+describe('A command over SSH', () => {
 	let hosts: SshHosts;
 	const host = (more: Partial<SshHost> = {}): SshHost => ({
 		name: 'cp-1',
@@ -38,22 +39,15 @@ describe('runOnHost', () => {
 		const script = ['sh', '-c', 'id -u; echo "$http_proxy$https_proxy"; exit 255'];
 		const ran = await runOnHost(host({ sudo: true }), script, { signal: signal() });
 		assert.deepEqual(ran, { code: 255, stdout: '0\n\n', stderr: '' });
-		const refused = runOnHost(host({ sudo: true, user: 'guest' }), script, { signal: signal() });
+		const refused = shellOn(host({ user: 'guest' }), { secrets: undefined, signal: signal() }).run(script);
 		await assert.rejects(refused, /cp-1: permission denied.*a password is required/);
 	});
 
-	it('overrides settings for interactive use, and shares connections in a folder with any name', async () => {
+	it('overrides settings for interactive use', async () => {
 		const configFile = join(hosts.dir, 'interactive_config');
 		const settings = 'RemoteCommand tmux\nRequestTTY force\nSessionType none\nStdinNull yes\n';
 		writeFileSync(configFile, settings + readFileSync(hosts.configFile, 'utf8'));
-		// Short enough for a socket.
-		const sharing = mkdtempSync('/tmp/q %d ');
-		try {
-			const ran = await runOnHost(host({ configFile }), ['cat'], { signal: signal(), stdin: 'a\n', sharing });
-			assert.deepEqual([ran.stdout, readdirSync(sharing).length], ['a\n', 1]);
-		} finally {
-			rmSync(sharing, { recursive: true });
-		}
+		assert.equal((await runOnHost(host({ configFile }), ['cat'], { stdin: 'a\n' })).stdout, 'a\n');
 	});
 
 	it('fails if the command does not run to its end', async () => {
@@ -85,7 +79,7 @@ describe('runOnHost', () => {
 			configFile,
 			readFileSync(hosts.configFile, 'utf8').replace(/^\tIdentityFile.*$/gm, '\tPubkeyAuthentication no'),
 		);
-		const opened = await runOnHost(host({ configFile }), ['whoami'], {
+		const opened = await runOnHost(host({ configFile }), ['printenv', 'SUDO_USER'], {
 			signal: signal(),
 			secrets: { password: 'open sesame' },
 		});

@@ -12,7 +12,8 @@ import type { ComponentSpec, FactName, Probe, Probes } from '../../model/facts.t
 import type { HostState } from '../../model/host.ts';
 import { kubernetesFacts } from '../../model/kubernetes.ts';
 import { isAnswered } from '../../model/reply.ts';
-import type { HostSession } from '../../net/ssh/session.ts';
+import type { HostRoute } from '../../net/route/host-route.ts';
+import { inOneRun } from '../../net/route/one-run.ts';
 import { snapshotsKnownHere } from '../../storage/inspect/snapshots/known-here.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor } from '../diagnose.ts';
@@ -24,13 +25,14 @@ import { openApi } from './api-of-nodes.ts';
 import { hasComponentDown } from './cluster-of-host.ts';
 import { neededMs, testNodes, type Listed } from './connections-of-nodes.ts';
 import { openEtcd, type NodeProbes } from './etcd-of-nodes.ts';
+import { listLogins } from './node-choice.ts';
 import {
-	readLocalNode,
-	readRemoteNode,
-	sessionFor,
+	openRoutes,
+	readNode,
 	shareOfHost,
 	type OpenNode,
 	type ReadNode,
+	type RoutedLogin,
 	type SshLogin,
 } from './open-node.ts';
 
@@ -55,18 +57,29 @@ export async function diagnoseNodes(
 	host: KubernetesHost,
 ): Promise<KubernetesRun> {
 	chooseChecks(options.only);
-	const logins = choice.kind === 'ssh' ? choice.hosts.map(login => ({ login, session: sessionFor(login) })) : [];
-	const loggedIn = new Set<HostSession>();
-	const remote = logins.map(
-		({ login, session }): NodeReader =>
-			(limitMs, signal) =>
-				readRemoteNode(login, session, limitMs, signal, loggedIn),
-	);
-	try {
-		return await diagnoseWith(choice.kind === 'local' ? [readLocalNode] : remote, choice, options, host);
-	} finally {
-		logins.forEach(({ session }) => session.close());
-	}
+	return inOneRun(async () => {
+		const logins = openRoutes(listLogins(choice));
+		const loggedIn = new Set<HostRoute>();
+		try {
+			const readers = logins.map(login => readerOf(login, loggedIn));
+			return await diagnoseWith(readers, choice, options, host);
+		} finally {
+			logins.forEach(({ route }) => route.close());
+		}
+	});
+}
+
+/** A host that has not let Quorum in is not tried again in the same diagnosis. */
+function readerOf(login: RoutedLogin, loggedIn: Set<HostRoute>): NodeReader {
+	let first: Promise<ReadNode> | undefined;
+	return (limitMs, signal) => {
+		if (first && login.route.tunnelAs && !loggedIn.has(login.route)) {
+			return first;
+		}
+		const reading = readNode(login, limitMs, signal, loggedIn);
+		first ??= reading;
+		return reading;
+	};
 }
 
 type NodeReader = (timeoutMs: number, signal: AbortSignal) => Promise<ReadNode>;
@@ -90,7 +103,7 @@ async function diagnoseWith(
 	const sampleBy = options.isWindowChosen ? undefined : takenAt + options.windowMs + timeoutMs / 2;
 	const windowMs = timeToSecondSample({ windowMs: options.windowMs, sampleBy }, Date.now(), options.windowMs / 2);
 	const limits = { timeoutMs: Math.min(timeoutMs, Math.round(leftMs)), windowMs: skipsWindow ? 0 : windowMs };
-	const secrets = choice.kind === 'ssh' ? choice.hosts.flatMap(login => Object.values(login.secrets ?? {})) : [];
+	const secrets = listLogins(choice).flatMap(login => Object.values(login.secrets ?? {}));
 	const notes = foreign.map(each =>
 		t('{0} has other CAs than the first host, so its cluster was not queried.', each.name),
 	);

@@ -2,7 +2,8 @@ import type { NodeSecrets } from '../../connect/connect.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
 import type { NodeChoice } from './diagnose-nodes.ts';
 import { accessOfNodes } from './etcd-of-nodes.ts';
-import { readLocalNode, readRemoteNode, sessionFor } from './open-node.ts';
+import { listLogins } from './node-choice.ts';
+import { openRoutes, readNode } from './open-node.ts';
 
 export interface EtcdThroughNodes {
 	readonly connection: Connection;
@@ -17,14 +18,10 @@ export async function openEtcdThroughNodes(
 	timeoutMs: number,
 	signal: AbortSignal,
 ): Promise<EtcdThroughNodes> {
-	const logins = choice.kind === 'ssh' ? choice.hosts.map(login => ({ login, session: sessionFor(login) })) : [];
-	const close = (): void => logins.forEach(({ session }) => session.close());
+	const logins = openRoutes(listLogins(choice));
+	const close = (): void => logins.forEach(({ route }) => route.close());
 	try {
-		const read = await Promise.all(
-			choice.kind === 'local'
-				? [readLocalNode(timeoutMs, signal)]
-				: logins.map(({ login, session }) => readRemoteNode(login, session, timeoutMs, signal)),
-		);
+		const read = await Promise.all(logins.map(login => readNode(login, timeoutMs, signal)));
 		const nodes = read.flatMap(({ node }) => node ?? []);
 		const { access, best } = await accessOfNodes(nodes, timeoutMs);
 		// The files only appear in the commands of the runbook.

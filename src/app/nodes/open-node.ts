@@ -1,18 +1,17 @@
 import { hostname } from 'node:os';
 import { isIP } from 'node:net';
-import { join } from 'node:path';
 import { ExpectedError } from '../../base/errors.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
-import { stateFolder } from '../../base/node/state-folder.ts';
 import { readHostState } from '../../host/node/read-state.ts';
-import { localShell, sessionShell, type HostShell } from '../../host/node/shell.ts';
+import { localShell, readingShell, type HostShell } from '../../host/node/shell.ts';
 import type { HostReply, HostState } from '../../model/host.ts';
-import { HostSession } from '../../net/ssh/session.ts';
-import { destinationOf, type HostSecrets, type SshHost } from '../../net/ssh/ssh-host.ts';
+import { routeTo, type HostRoute } from '../../net/route/host-route.ts';
+import { limitLogin } from '../../net/route/limit-login.ts';
+import { destinationOf, localHost, type HostSecrets, type SshHost } from '../../net/ssh/ssh-host.ts';
 import { UnreachableError } from '../../net/ssh/ssh.ts';
 import { kubeconfigField } from '../../net/ssh/tunnel-script.ts';
-import { Tunnel } from '../../net/ssh/tunnel.ts';
+import type { Tunnel } from '../../net/ssh/tunnel.ts';
 
 export interface SshLogin {
 	readonly ssh: SshHost;
@@ -27,6 +26,17 @@ export interface OpenNode {
 	readonly state: HostState;
 	/** Missing for this machine. */
 	readonly remote?: { readonly shell: HostShell; readonly tunnel: Tunnel };
+}
+
+/** A host whose route the caller closes. */
+export interface RoutedLogin extends SshLogin {
+	readonly route: HostRoute;
+}
+
+/** Routes to these hosts, or to this machine if there are none. */
+export function openRoutes(logins: readonly SshLogin[]): RoutedLogin[] {
+	const all: readonly SshLogin[] = logins.length > 0 ? logins : [{ ssh: localHost(hostname()) }];
+	return all.map(login => ({ ...login, route: routeTo(login.ssh, login.secrets) }));
 }
 
 export interface ReadNode {
@@ -44,57 +54,39 @@ export async function readLocalNode(timeoutMs: number, signal: AbortSignal): Pro
 	return { reply: { name, state }, node: { name, state } };
 }
 
-/** The one login of a diagnosis to a host. It begins with the first read. The caller closes it. */
-export function sessionFor({ ssh, secrets }: SshLogin): HostSession {
-	return new HostSession(ssh, secrets, join(stateFolder(), 'ssh'));
-}
-
 /** Reads as root if the login or `sudo` allows it, otherwise as the user. A host that cannot be read is a reply, too. */
-export async function readRemoteNode(
-	{ ssh, unit }: SshLogin,
-	session: HostSession,
+export async function readNode(
+	{ ssh, unit, route }: RoutedLogin,
 	timeoutMs: number,
 	signal: AbortSignal,
-	loggedIn?: Set<HostSession>,
+	loggedIn?: Set<HostRoute>,
 ): Promise<ReadNode> {
+	const { tunnelAs } = route;
+	if (!tunnelAs) {
+		return readLocalNode(timeoutMs, signal);
+	}
 	const destination = destinationOf(ssh);
 	const deadline = limitLogin(timeoutMs, () => loggedIn?.size === 0);
 	const inTime = deadline.signal;
 	let isLoggedIn = false;
 	try {
-		await session.logIn(AbortSignal.any([signal, inTime])).finally(deadline.clear);
-		loggedIn?.add(session);
+		await route.logIn(AbortSignal.any([signal, inTime])).finally(() => deadline[Symbol.dispose]());
+		loggedIn?.add(route);
 		isLoggedIn = true;
-		const shell = sessionShell(session, signal);
+		const shell = readingShell(route, signal);
 		const state = await readHostState(shell, { timeoutMs: Math.round(timeoutMs * shareOfHost), unit });
 		const name = isIP(ssh.name) === 0 ? ssh.name : (state.nodeName ?? state.hostname);
-		const tunnel = new Tunnel(session, name);
+		const tunnel = tunnelAs(name);
 		return { reply: { name, destination, state }, node: { name, state, remote: { shell, tunnel } } };
 	} catch (error) {
 		if (!(error instanceof ExpectedError)) {
 			throw error;
 		}
 		const isLate = !isLoggedIn && inTime.aborted;
-		const message = isLate ? describeLateLogin(ssh.name, Number(inTime.reason) / 1000) : error.message;
+		const message = isLate ? describeLateLogin(ssh.name, deadline.passedMs / 1000) : error.message;
 		const failure = { message, isUnreachable: isLate || error instanceof UnreachableError };
 		return { reply: { name: ssh.name, destination, failure } };
 	}
-}
-
-/** If no host has let Quorum in, a report would be empty, so the logins get this many timeouts. Quorum default. */
-const patientTimeouts = 3;
-
-/** The reason of the signal is the time that has passed. */
-function limitLogin(timeoutMs: number, areAllLate: () => boolean): { signal: AbortSignal; clear(): void } {
-	const controller = new AbortController();
-	let count = 0;
-	const timer = setInterval(() => {
-		count++;
-		if (count >= patientTimeouts || !areAllLate()) {
-			controller.abort(count * timeoutMs);
-		}
-	}, timeoutMs);
-	return { signal: controller.signal, clear: () => clearInterval(timer) };
 }
 
 /** `ssh` does not show whether the host is off or busy. */

@@ -1,12 +1,10 @@
-import { join } from 'node:path';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { stateFolder } from '../../base/node/state-folder.ts';
 import { withDeadline } from '../../base/node/with-deadline.ts';
-import { lookMs, openRootShell } from '../../host/node/shell.ts';
+import { lookMs, rootShell } from '../../host/node/shell.ts';
 import type { HostReply } from '../../model/host.ts';
-import { destinationOf, type SshHost } from '../../net/ssh/ssh-host.ts';
-import { runOnHost } from '../../net/ssh/ssh.ts';
+import { routeTo } from '../../net/route/host-route.ts';
+import { destinationOf } from '../../net/ssh/ssh-host.ts';
 import type { SshLogin } from '../nodes/open-node.ts';
 import { pollTail, type LogSource } from './log-source.ts';
 
@@ -32,14 +30,15 @@ for unit; do
 done
 [ "$back" = 0 ] && show "/var/log/$program.log"`;
 
+/** Longer than the pause between two reads, so that they share one login. */
+const idleMs = 15_000;
+
 /** The log of a program over ssh. A failed read is not repeated, because failed logins can lock an account. */
 export function openHostLog({ ssh, secrets }: SshLogin, program: HostProgram, previous: boolean): LogSource {
-	let host: SshHost | undefined;
+	const route = routeTo(ssh, secrets, idleMs);
 	const readTail = async (lines: number, signal: AbortSignal) => {
-		const login = { secrets, signal, sharing: join(stateFolder(), 'ssh') };
-		host ??= (await openRootShell(ssh, login)).host;
 		const argv = ['sh', '-c', script, 'sh', program, String(lines), previous ? '1' : '0', ...units[program]];
-		const { code, stdout } = await runOnHost(host, argv, login);
+		const { code, stdout } = await rootShell(route, signal).run(argv);
 		if (code !== 0) {
 			throw new ExpectedError(
 				previous

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { notify } from '../print.ts';
@@ -34,7 +35,7 @@ async function renew(flags: RenewFlags): Promise<number> {
 	const { surveyCertificates } = await import('../../operations/run/survey-certificates.ts');
 	const { renewalPlan } = await import('../../operations/certificates/renewal-plan.ts');
 	const choice = await readNodeChoice(flags);
-	const logins = choice.kind === 'ssh' ? choice.hosts : [];
+	const logins = listLogins(choice);
 	const terminal = terminalHost();
 	const nodes = await surveyCertificates(logins, terminal.signal).finally(() => terminal.done());
 	const plan = renewalPlan(nodes, flags.kubeletOnly ?? false, Date.now());

@@ -1,3 +1,4 @@
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import type { Run } from '../../app/diagnosis.ts';
 import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import { openEtcdThroughNodes } from '../../app/nodes/etcd-through-nodes.ts';
@@ -85,7 +86,7 @@ async function planRenewal(
 	nodes: NodeChoice | undefined,
 	signal: AbortSignal,
 ): Promise<Plan> {
-	const logins = nodes?.kind === 'ssh' ? nodes.hosts : [];
+	const logins = listLogins(nodes);
 	const named = logins.filter(({ ssh }) => words.includes(destinationOf(ssh)));
 	const surveyed = await surveyCertificates(named.length > 0 ? named : logins, signal);
 	const plan = renewalPlan(surveyed, words.includes('--kubelet-only'), Date.now());

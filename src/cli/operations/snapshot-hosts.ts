@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
@@ -38,7 +39,7 @@ export async function withSnapshotHosts(
 	const choice = await readNodeChoice({ ssh, ...(sshConfig !== undefined && { sshConfig: resolve(sshConfig) }) });
 	const host = terminalHost();
 	try {
-		return await withNodeHosts(state, choice.kind === 'ssh' ? choice.hosts : [], host.signal);
+		return await withNodeHosts(state, listLogins(choice), host.signal);
 	} finally {
 		host.done();
 	}

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { outputOf } from '../../net/ssh/ssh.ts';
+import { outputOf } from '../../net/route/command.ts';
 import { HostFacts } from '../host-facts.ts';
 import { exactAnswerScript, stateAnswerScript, stateScript } from '../state/scripts.ts';
 import { lookMs, type HostShell } from './shell.ts';

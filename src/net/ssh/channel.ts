@@ -1,27 +1,42 @@
 import { Readable } from 'node:stream';
-import { endInputLine, inputLine } from './session-script.ts';
-import { maxBytes, tooMuchOutput } from './ssh.ts';
+import { tooMuchOutput, maxBytes } from '../route/command.ts';
+import { endInputLine, endOfOutput, endOutputLine, inputLine } from './session-script.ts';
 
 /** Characters that are kept of standard error. */
 export const maxText = 16_384;
 
+/** Unread output at which the session waits for the reader of a command. */
+const pauseBytes = 4 * 1024 * 1024;
+
+/** The session, as its channels see it. */
+export interface Wire {
+	send(line: string): void;
+	/** Holds back the output of all channels until this one calls `resume`. */
+	pause(channel: Channel): void;
+	resume(channel: Channel): void;
+}
+
 /** One command in a session. It never fails: `failure` says why it has ended early. */
 export class Channel {
-	readonly stdout = new Readable({ read: () => undefined });
+	readonly stdout = new Readable({ read: () => this.#wire.resume(this) });
 	/** The end of standard error. */
 	stderr = '';
 	code: number | undefined;
 	failure: unknown;
 	hasStarted = false;
 	hasEnded = false;
+	/** Only for output in bulk. */
+	hasAllOutput = false;
 	readonly #number: number;
-	#send: ((line: string) => void) | undefined;
+	readonly #wire: Wire;
+	#hasInput: boolean;
+	#senderPid: number | undefined;
 	#waiting: (() => void)[] = [];
 
-	/** Without `send`, the command has no input. */
-	constructor(number: number, send: ((line: string) => void) | undefined) {
+	constructor(number: number, wire: Wire, hasInput: boolean) {
 		this.#number = number;
-		this.#send = send;
+		this.#wire = wire;
+		this.#hasInput = hasInput;
 	}
 
 	/** Waits until the condition holds. False if the channel ends without it. */
@@ -33,31 +48,41 @@ export class Channel {
 	}
 
 	write(bytes: Buffer): void {
-		this.#send?.(inputLine(this.#number, bytes));
+		if (this.#hasInput) {
+			this.#wire.send(inputLine(this.#number, bytes));
+		}
 	}
 
 	endInput(): void {
-		this.#send?.(endInputLine(this.#number));
-		this.#send = undefined;
+		if (this.#hasInput) {
+			this.#wire.send(endInputLine(this.#number));
+		}
+		this.#hasInput = false;
 	}
 
-	/** Ends the input of the command, and ignores its further output. */
+	/** Ends the input and the output of the command. */
 	close(failure?: unknown): void {
 		if (!this.hasEnded) {
 			this.hasEnded = true;
 			this.failure = failure;
 			this.endInput();
+			this.#endOutput();
 			this.stdout.push(null);
+			this.#wire.resume(this);
 			this.#wake();
 		}
 	}
 
 	/** Takes a line of `sessionScript`. */
 	receive(kind: string, text: string): void {
+		if (kind === 'sender') {
+			this.#senderPid = Number(text);
+		}
+		if (this.hasEnded) {
+			return this.#endOutput();
+		}
 		if (kind === 'output') {
-			this.stdout.push(Buffer.from(text, 'base64'));
-			// One channel cannot be paused without the others.
-			return this.stdout.readableLength > maxBytes ? this.close(tooMuchOutput()) : undefined;
+			return this.#addOutput(text);
 		}
 		if (kind === 'start') {
 			this.hasStarted = true;
@@ -66,9 +91,31 @@ export class Channel {
 		} else if (kind === 'code') {
 			this.code = Number(text);
 		} else if (kind === 'end') {
+			this.#senderPid = undefined;
 			this.close();
 		}
 		this.#wake();
+	}
+
+	#addOutput(text: string): void {
+		if (text === endOfOutput) {
+			this.hasAllOutput = true;
+			return;
+		}
+		this.stdout.push(Buffer.from(text, 'base64'));
+		// A connection can stay unread for long, so it must not hold back the others.
+		if (this.#senderPid !== undefined && this.stdout.readableLength > pauseBytes) {
+			this.#wire.pause(this);
+		} else if (this.stdout.readableLength > maxBytes) {
+			this.close(tooMuchOutput());
+		}
+	}
+
+	#endOutput(): void {
+		if (this.#senderPid !== undefined && !this.hasAllOutput) {
+			this.#wire.send(endOutputLine(this.#senderPid));
+		}
+		this.#senderPid = undefined;
 	}
 
 	#wake(): void {

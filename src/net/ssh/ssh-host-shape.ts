@@ -13,7 +13,7 @@ export const sshHostShape = v.object({
 	identityFile: v.exactOptional(text),
 	/** Replaces `~/.ssh/config`. */
 	configFile: v.exactOptional(text),
-	/** Whether commands need `sudo`, which must work without a password. */
+	/** Whether printed commands need `sudo`. A session finds that out by itself. */
 	sudo: flag,
 	/** In a plan: the machine that runs it, which needs no SSH. */
 	isLocal: v.exactOptional(flag),

@@ -10,6 +10,11 @@ export interface HostSecrets {
 	readonly passphrase?: string;
 }
 
+/** This machine, as the host of a plan. */
+export function localHost(name: string): SshHost {
+	return { name, destination: name, sudo: false, isLocal: true };
+}
+
 /** What follows `ssh`, and `quorum diagnose --ssh`. */
 export function destinationOf({ destination, user, port }: SshHost): string {
 	const login = user === undefined ? '' : `${user}@`;

@@ -16,15 +16,3 @@ export async function readSshSettings(host: SshHost, signal: AbortSignal): Promi
 export function isDirect(settings: string): boolean {
 	return settings !== '' && !/^proxy(?:jump|command) (?!none$)/m.test(settings);
 }
-
-/** All that decides which machine a login reaches. Two sites can have the same addresses behind different jump hosts. */
-export async function describeRoute(host: SshHost, signal: AbortSignal): Promise<string> {
-	const settings = await readSshSettings(host, signal);
-	const { name, configFile } = host;
-	const jumps = /^proxyjump (\S+)/m.exec(settings)?.[1]?.split(',') ?? [];
-	const ofJumps = jumps.map(jump => {
-		const destination = jump.startsWith('ssh://') ? jump : `ssh://${jump}`;
-		return readSshSettings({ name, destination, sudo: false, ...(configFile !== undefined && { configFile }) }, signal);
-	});
-	return [...sshWords(host), settings, ...(await Promise.all(ofJumps))].join('\n');
-}

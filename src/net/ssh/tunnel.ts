@@ -15,12 +15,14 @@ import {
 	type RemoteIdentity,
 } from './tunnel-script.ts';
 
+export type TunnelSession = Pick<HostSession, 'open' | 'roundTripMs'>;
+
 /** Opens connections from a host, each in a channel of its session. TLS with a client certificate ends on that host. */
 export class Tunnel {
-	readonly #session: HostSession;
+	readonly #session: TunnelSession;
 	readonly #name: string;
 
-	constructor(session: HostSession, name = session.host.name) {
+	constructor(session: TunnelSession, name: string) {
 		this.#session = session;
 		this.#name = name;
 	}

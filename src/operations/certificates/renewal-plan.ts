@@ -3,6 +3,7 @@ import { shellCommand, shellCommandOf } from '../../base/shell/shell-command.ts'
 import { kubeconfigAdvice } from '../../host/renewal.ts';
 import { failingGraceSeconds, processes } from '../../host/pod-restart.ts';
 import * as scripts from '../../host/renewal-scripts.ts';
+import { commandThrough } from '../../net/ssh/ssh-command.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { describeRisks } from '../guard/member-start.ts';
 import { planId } from '../maintenance/parts.ts';
@@ -178,11 +179,8 @@ function renewKubelet(node: SurveyedNode, signer: SurveyedNode): Step {
 	return { ...step, action: { kind: 'manual', instructions }, command, doneWhen: isValid };
 }
 
-function overSsh({ destination, user, port, identityFile, configFile, sudo }: SshHost, { argv }: HostScript): string {
-	const options = Object.entries({ '-F': configFile, '-l': user, '-p': port, '-i': identityFile }).flatMap(
-		([option, value]) => (value === undefined ? [] : [option, String(value)]),
-	);
-	return shellCommand(['ssh', ...options, '--', destination, shellCommand(sudo ? ['sudo', '-n', ...argv] : argv)]);
+function overSsh(host: SshHost, { argv }: HostScript): string {
+	return shellCommand(commandThrough(host, argv));
 }
 
 function wake(node: SurveyedNode): Step {

@@ -1,3 +1,4 @@
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import type { Route } from './diagnosis-shape.ts';
 import type { ChangeTarget } from './request.ts';
@@ -6,7 +7,7 @@ import type { ChangeTarget } from './request.ts';
 export type Reach = Pick<ChangeTarget, 'nodes' | 'through' | 'timeoutMs'>;
 
 export function routeOf({ nodes, through, timeoutMs }: Reach): Route {
-	const logins = nodes?.kind === 'ssh' ? nodes.hosts : [];
+	const logins = listLogins(nodes);
 	return {
 		...(nodes && { logins: logins.map(({ ssh, unit }) => ({ ssh, ...(unit !== undefined && { unit }) })) }),
 		...(through && { through }),
@@ -24,6 +25,6 @@ export function reachOf({ logins, ...rest }: Route, secrets: Readonly<Record<str
 
 /** By the names of the hosts, as the runner of a plan takes them. */
 export function hostSecretsOf({ nodes }: Reach): Record<string, HostSecrets> {
-	const logins = nodes?.kind === 'ssh' ? nodes.hosts : [];
+	const logins = listLogins(nodes);
 	return Object.fromEntries(logins.map(({ ssh, secrets = {} }) => [ssh.name, secrets]));
 }

@@ -2,7 +2,7 @@ import { formatBytes } from '../../base/bytes.ts';
 import { folderOf } from '../../base/host-paths.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import { sshWords } from '../../net/ssh/ssh-command.ts';
+import { commandThrough } from '../../net/ssh/ssh-command.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import type { SshCondition, Step } from '../plan.ts';
 import { callMs } from './parts.ts';
@@ -38,7 +38,7 @@ export function downloadCommand(host: SshHost, hostPath: string, path: string): 
 }
 
 export function commandOn(host: SshHost, argv: readonly string[]): string {
-	return shellCommand([...sshWords(host), shellCommand(host.sudo ? ['sudo', ...argv] : argv)]);
+	return shellCommand(commandThrough(host, argv));
 }
 
 export function downloadStep(host: SshHost, hostPath: string, path: string, sizeBytes: number): Step {

@@ -1,4 +1,5 @@
 import { shellCommand, shellCommandOf } from '../../base/shell/shell-command.ts';
+import { commandThrough } from '../../net/ssh/ssh-command.ts';
 import { dropInPrefix } from '../../host/systemd-unit.ts';
 import { commandOf } from '../../procedures/in-words.ts';
 import { stop } from '../../procedures/restart.ts';
@@ -84,9 +85,7 @@ export function copyAside(path: string, folder: string): string {
 
 /** Runs a script on a server as root, from this machine. */
 export function overSsh({ ssh }: Server, script: string): string[] {
-	const options = Object.entries({ '-F': ssh.configFile, '-p': ssh.port, '-l': ssh.user, '-i': ssh.identityFile });
-	const given = options.flatMap(([option, value]) => (value === undefined ? [] : [option, String(value)]));
-	return ['ssh', ...given, ssh.destination, words(...(ssh.sudo ? ['sudo'] : []), 'sh', '-c', script)];
+	return commandThrough(ssh, ['sh', '-c', script]);
 }
 
 /** A script that writes its input to a file which only root can read. */

@@ -6,6 +6,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
+import { inOneRun } from '../../net/route/one-run.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
 import { reachOf } from '../changes/route.ts';
 import { isInterruptedRollout, type Journal, type PlanOutcome } from '../journal.ts';
@@ -144,7 +145,7 @@ async function withLock<T>(plan: Plan, runner: PlanRunner, work: (folder: string
 	const release = await lockCluster(folder, lockNames(plan), plan.id);
 	try {
 		const releaseMembers = await lockMembersFor(plan, runner);
-		return await work(folder).finally(releaseMembers);
+		return await inOneRun(() => work(folder)).finally(releaseMembers);
 	} finally {
 		await release();
 	}

@@ -36,23 +36,22 @@ export async function openExecutors(
 		return { kubernetes: kubernetesExecutor(connection.through ?? {}, cluster.id) };
 	}
 	const { usesExec, through = {} } = withRouteOfPlan(connection, plan);
-	const sharing = join(folder, 'ssh');
 	if (usesExec) {
 		const etcd = podExecutor(await openEtcdPods(through), cluster.id);
 		return plan.snapshotHost
-			? { etcd, file: fileExecutor(folder), ssh: snapshotHostExecutor(plan.snapshotHost, hostSecrets, sharing) }
+			? { etcd, file: fileExecutor(folder), ssh: snapshotHostExecutor(plan.snapshotHost, hostSecrets) }
 			: { etcd };
 	}
 	return {
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id, { planId: plan.id, folder }),
 		file: fileExecutor(folder),
-		ssh: sshExecutor(hosts, hostSecrets, sharing),
-		node: withTokenTrial(nodeExecutor(plan, hostSecrets, sharing), (host, signal) =>
-			shellOn(findPlanHost(hosts, host), { secrets: hostSecrets[host], signal, sharing }),
+		ssh: sshExecutor(hosts, hostSecrets),
+		node: withTokenTrial(nodeExecutor(plan, hostSecrets), (host, signal) =>
+			shellOn(findPlanHost(hosts, host), { secrets: hostSecrets[host], signal }),
 		),
 		object: objectExecutor(hosts, hostSecrets),
 		config: configExecutor(hosts, hostSecrets, folder),
 		'serving-certificate': servingExecutor(hosts, hostSecrets),
-		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),
+		log: logExecutor(hosts, hostSecrets, join(folder, 'recovery', plan.id)),
 	};
 }

@@ -1,3 +1,4 @@
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import type { Host } from '../../app/diagnosis.ts';
 import { diagnose, type SourceRun } from '../../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
@@ -19,7 +20,7 @@ export async function diagnoseInEditor(
 	{ deep = false, baseline, signal = new AbortController().signal, progress = () => undefined, showEarly }: Extras = {},
 ): Promise<SourceRun> {
 	const { checks: settings, ...limits } = readRunSettings();
-	const logins = source.kind === 'nodes' && source.choice.kind === 'ssh' ? source.choice.hosts : [];
+	const logins = source.kind === 'nodes' ? listLogins(source.choice) : [];
 	logins.flatMap(({ secrets }) => [secrets?.password, secrets?.passphrase]).forEach(secret => log.hide(secret));
 	manifests.problems.forEach(problem => log.warn(problem));
 	const files = await manifests.readForDiagnosis(signal);

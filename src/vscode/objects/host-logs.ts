@@ -1,4 +1,5 @@
 import { workspace } from 'vscode';
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import { findLogin, openHostLog, type HostProgram } from '../../app/objects/host-log.ts';
 import type { LogSource } from '../../app/objects/log-source.ts';
 import { itemsOf, textOf } from '../../model/kubernetes.ts';
@@ -35,7 +36,7 @@ export async function findHostLog(
 	const choice =
 		hosts === undefined ? undefined : await readNodeChoice(hosts, workspace.workspaceFolders?.[0]?.uri.fsPath);
 	const replies = app.clusters.stateOf(cluster.key).facts.hosts ?? [];
-	const login = choice?.kind === 'ssh' ? findLogin(choice.hosts, listHostNames(app, target), replies) : undefined;
+	const login = findLogin(listLogins(choice), listHostNames(app, target), replies);
 	[login?.secrets?.password, login?.secrets?.passphrase].forEach(secret => app.log.hide(secret));
 	const program: HostProgram = target.member ? 'etcd' : 'kubelet';
 	return login && openHostLog(login, program, previous);

@@ -1,4 +1,5 @@
 import { window, workspace } from 'vscode';
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
@@ -63,7 +64,7 @@ async function renewOverSsh(app: App, target: PlanTarget): Promise<PlanEnd | und
 		return undefined;
 	}
 	const choice = await readNodeChoice(text, workspace.workspaceFolders?.[0]?.uri.fsPath);
-	const logins = choice.kind === 'ssh' ? choice.hosts : [];
+	const logins = listLogins(choice);
 	logins.flatMap(({ secrets }) => [secrets?.password, secrets?.passphrase]).forEach(secret => app.log.hide(secret));
 	const part = await PlanPart.open(app, target.key, title);
 	const retry = part.button(t('Try Again'), () => renewOverSsh(app, target), { isMain: true });

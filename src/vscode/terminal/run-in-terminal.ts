@@ -1,4 +1,5 @@
 import { workspace } from 'vscode';
+import { listLogins } from '../../app/nodes/node-choice.ts';
 import type { PlacedCommand } from '../../app/terminal/command-place.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -39,7 +40,7 @@ async function readLogin({ workspaceState }: App, cluster: Cluster, destination:
 	const text = rememberedHosts(workspaceState, targetOf(cluster) === undefined ? undefined : cluster);
 	const folder = workspace.workspaceFolders?.[0]?.uri.fsPath;
 	const choice = text === undefined ? undefined : await readNodeChoice(text, folder);
-	const logins = choice?.kind === 'ssh' ? choice.hosts : [];
+	const logins = listLogins(choice);
 	const [login, ...others] = logins.filter(({ ssh }) => destinationOf(ssh) === destination);
 	if (!login || others.length > 0) {
 		throw new ExpectedError(t('{0} is no longer one of your hosts. Check the nodes again.', destination));

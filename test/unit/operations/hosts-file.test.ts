@@ -9,7 +9,7 @@ import { InvalidHostError } from '../../../src/config/schema/host-entry.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { parseHostsFile } from '../../../src/operations/recovery/hosts-file.ts';
-import { runOnHost } from '../../../src/net/ssh/ssh.ts';
+import { runOnHost } from '../../support/run-on-host.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
 describe('An untrusted hosts.json', () => {

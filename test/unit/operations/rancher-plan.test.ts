@@ -125,7 +125,7 @@ describe('The steps for K3s and RKE2', () => {
 		assert.ok(typeof plan !== 'string', String(plan));
 		const step = plan.steps.find(each => each.id === id);
 		assert.ok(step, `${id} is not in ${stepIds(plan)}`);
-		const doubles = `ssh() { sh -c "$2"; }
+		const doubles = `ssh() { sh -c "$3"; }
 journalctl() { cat ${root}/journal; }
 systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/system/*/*.conf; ${onStart} ;; esac; }`;
 		const script = `${doubles}\n${step.command.replace(/\/(?:etc|run)\/systemd\//g, `${root}$&`)}`;

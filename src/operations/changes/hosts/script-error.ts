@@ -1,4 +1,4 @@
-import type { Ran } from '../../../net/ssh/ssh.ts';
+import type { Ran } from '../../../net/route/command.ts';
 
 /** The line of a failed script that says why. kubeadm ends with a hint at its stack trace. */
 export function errorOf({ stderr }: Ran): string {

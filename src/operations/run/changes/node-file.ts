@@ -4,7 +4,8 @@ import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { lookMs, type HostShell } from '../../../host/node/shell.ts';
-import { outputOf } from '../../../net/ssh/ssh.ts';
+import { outputOf } from '../../../net/route/command.ts';
+import { inOneRun } from '../../../net/route/one-run.ts';
 import type { ChangeTarget } from '../../changes/request.ts';
 import { sh } from '../../recovery/host-script.ts';
 import { logInToNode } from './node-login.ts';
@@ -27,15 +28,17 @@ export interface RealFile {
 }
 
 /** The real text of a file, with its secrets. `host` is the name in the report. Throws `ExpectedError`. */
-export async function readNodeFile(
+export function readNodeFile(
 	target: ChangeTarget,
 	run: Run,
 	host: string,
 	path: string,
 	signal: AbortSignal,
 ): Promise<string> {
-	const { shell } = await logInToNode(target, run, host, signal);
-	return (await readRealFile(shell, host, path)).text;
+	return inOneRun(async () => {
+		const { shell } = await logInToNode(target, run, host, signal);
+		return (await readRealFile(shell, host, path)).text;
+	});
 }
 
 /** Throws `ExpectedError` unless the text can be written back byte for byte. */

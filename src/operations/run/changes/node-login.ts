@@ -1,13 +1,12 @@
-import { join } from 'node:path';
+import { listLogins } from '../../../app/nodes/node-choice.ts';
 import type { Run } from '../../../app/diagnosis.ts';
 import type { SshLogin } from '../../../app/nodes/open-node.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
-import { stateFolder } from '../../../base/node/state-folder.ts';
 import type { Machine } from '../../../host/analysis/machine.ts';
 import { localShell, openRootShell, type HostShell } from '../../../host/node/shell.ts';
-import { destinationOf, type SshHost } from '../../../net/ssh/ssh-host.ts';
+import { destinationOf, localHost, type SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { ChangeTarget } from '../../changes/request.ts';
 
 /** A host of a diagnosis, with a shell of root. */
@@ -16,7 +15,7 @@ export interface NodeLogin {
 	/** For a plan. It has the name under which the user's password for it is known. */
 	readonly ssh: SshHost;
 	readonly shell: HostShell;
-	/** With `ssh`, for a session of its own. */
+	/** With `ssh`, for a route of its own. */
 	readonly login: SshLogin;
 }
 
@@ -37,7 +36,7 @@ export async function logInToNode(
 	if (machine && machine.destination === undefined && !machine.state.isSaved && nodes?.kind === 'local') {
 		return logInHere(machine, signal);
 	}
-	const logins = nodes?.kind === 'ssh' ? nodes.hosts : [];
+	const logins = listLogins(nodes);
 	const login = logins.find(({ ssh }) => destinationOf(ssh) === machine?.destination);
 	if (!machine || !login) {
 		throw new ExpectedError(
@@ -57,8 +56,7 @@ export async function logInToNode(
 	// Hosts at one address differ only in their port.
 	const isAmbiguous = logins.some(other => other !== login && other.ssh.name === login.ssh.name);
 	const given = isAmbiguous ? { ...login.ssh, name } : login.ssh;
-	const access = { secrets: login.secrets, sharing: join(stateFolder(), 'ssh') };
-	const shell = await openRootShell(given, { ...access, signal });
+	const shell = await openRootShell(given, { secrets: login.secrets, signal });
 	return { machine, ssh: shell.host, shell, login: { ...login, ssh: shell.host } };
 }
 
@@ -76,6 +74,6 @@ function logInHere(machine: Machine, signal: AbortSignal): NodeLogin {
 			{ next: 'check-nodes' },
 		);
 	}
-	const ssh = { name, destination: name, sudo: false, isLocal: true };
+	const ssh = localHost(name);
 	return { machine, ssh, shell: localShell(name, signal), login: { ssh } };
 }

@@ -1,6 +1,7 @@
 import type { Run } from '../../../app/diagnosis.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
+import { inOneRun } from '../../../net/route/one-run.ts';
 import { findRequestedCause, planOfChanges } from '../../changes/changes-plan.ts';
 import type { ChangeRequest, ChangeTarget } from '../../changes/request.ts';
 import { planId } from '../../maintenance/parts.ts';
@@ -22,7 +23,10 @@ export async function planChanges(
 	if (!target.nodes && !target.through) {
 		throw new ExpectedError(t('A change needs SSH access to the hosts, or a kubeconfig context.'));
 	}
-	const run = diagnosed ?? (await diagnoseTarget(target, signal));
+	return inOneRun(async () => planFrom(diagnosed ?? (await diagnoseTarget(target, signal)), request, target, signal));
+}
+
+async function planFrom(run: Run, request: ChangeRequest, target: ChangeTarget, signal: AbortSignal): Promise<Plan> {
 	signal.throwIfAborted();
 	const cause = findRequestedCause(request, run);
 	const createdAt = Date.now();

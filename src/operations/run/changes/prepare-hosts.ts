@@ -1,6 +1,4 @@
-import { join } from 'node:path';
 import { ExpectedError } from '../../../base/errors.ts';
-import { stateFolder } from '../../../base/node/state-folder.ts';
 import { machinesOf } from '../../../host/analysis/machine.ts';
 import type { SshHost } from '../../../net/ssh/ssh-host.ts';
 import { joinRisks } from '../../changes/effects/edit-effects.ts';
@@ -114,11 +112,7 @@ function openHosts(context: ChangeContext, timerSeconds: number | undefined): Op
 	let seen: Promise<SeenMembers> | undefined;
 	const readMembers = async (): Promise<SeenMembers> => {
 		const members = (await reached(withMember.map(({ name }) => logIn(name)))).map(({ login }) => login);
-		const given = {
-			logins: members,
-			timeoutMs: target.timeoutMs ?? guardTimeoutMs,
-			sharing: join(stateFolder(), 'ssh'),
-		};
+		const given = { logins: members, timeoutMs: target.timeoutMs ?? guardTimeoutMs };
 		const cluster = await readCluster(given, signal);
 		return { cluster, votes: await countVotes(cluster) };
 	};

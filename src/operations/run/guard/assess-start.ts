@@ -23,17 +23,12 @@ export async function assessStarts(
 	const listed = given.logins.map(({ ssh, unit }) => ({ name: nameOf(ssh.name), ssh, unit }));
 	const secrets = Object.fromEntries(given.logins.map(({ ssh, secrets: own = {} }) => [nameOf(ssh.name), own]));
 	using folder = await PrivateFolder.create('copies');
-	const assessments = await assessWithLosses(
-		listed,
-		secrets,
-		{ copies: folder.path, sharing: given.sharing },
-		{
-			signal,
-			access: live?.secrets.access,
-			texts: new Map(starts.map(({ host, texts }) => [nameOf(host), texts])),
-			progress: (host, message) => tell(`${host}: ${message}`),
-		},
-	);
+	const assessments = await assessWithLosses(listed, secrets, folder.path, {
+		signal,
+		access: live?.secrets.access,
+		texts: new Map(starts.map(({ host, texts }) => [nameOf(host), texts])),
+		progress: (host, message) => tell(`${host}: ${message}`),
+	});
 	const names = starts.map(({ host }) => nameOf(host));
 	return judgeCopies(names, assessments, decide(assessments));
 }

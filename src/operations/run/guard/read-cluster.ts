@@ -1,19 +1,13 @@
 import { accessOfNodes } from '../../../app/nodes/etcd-of-nodes.ts';
 import { etcdOfHost } from '../../../app/nodes/cluster-of-host.ts';
-import {
-	readLocalNode,
-	readRemoteNode,
-	sessionFor,
-	type OpenNode,
-	type SshLogin,
-} from '../../../app/nodes/open-node.ts';
+import { readNode, type OpenNode, type SshLogin } from '../../../app/nodes/open-node.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { isLoopback } from '../../../base/hosts.ts';
 import { t } from '../../../base/localize.ts';
 import type { NodeSecrets } from '../../../connect/connect.ts';
 import type { Connection } from '../../../etcd/connection/connection.ts';
-import { shellOn, type HostShell } from '../../../host/node/shell.ts';
-import type { HostSession } from '../../../net/ssh/session.ts';
+import { rootShell, type HostShell } from '../../../host/node/shell.ts';
+import { routeTo, type HostRoute } from '../../../net/route/host-route.ts';
 import type { ClusterState } from '../../cluster-state.ts';
 import { readClusterState } from '../cluster-state.ts';
 
@@ -25,7 +19,6 @@ export interface GuardHosts {
 	readonly logins: readonly SshLogin[];
 	/** Time limit per member and host. */
 	readonly timeoutMs: number;
-	readonly sharing: string;
 }
 
 export interface MemberHost extends OpenNode {
@@ -54,20 +47,18 @@ export interface SeenCluster extends Disposable {
 
 /** Reads the hosts, and then the members as maintenance does, with their hashes. It needs only SSH. Read-only. */
 export async function readCluster(given: GuardHosts, signal: AbortSignal): Promise<SeenCluster> {
-	const { logins, timeoutMs, sharing } = given;
-	const sessions: HostSession[] = [];
-	const close = (): void => sessions.forEach(session => session.close());
+	const { logins, timeoutMs } = given;
+	const routes: HostRoute[] = [];
+	const close = (): void => routes.forEach(route => route.close());
 	const failures = new Map<string, string>();
 	const readHost = async (login: SshLogin): Promise<MemberHost[]> => {
-		const session = login.ssh.isLocal ? undefined : sessionFor(login);
-		sessions.push(...(session ? [session] : []));
-		const { node, reply } = await (session
-			? readRemoteNode(login, session, timeoutMs, signal)
-			: readLocalNode(timeoutMs, signal));
+		const route = routeTo(login.ssh, login.secrets);
+		routes.push(route);
+		const { node, reply } = await readNode({ ...login, route }, timeoutMs, signal);
 		if ('failure' in reply) {
 			failures.set(login.ssh.name, reply.failure.message);
 		}
-		return node ? [{ ...node, login, shell: shellOn(login.ssh, { secrets: login.secrets, sharing, signal }) }] : [];
+		return node ? [{ ...node, login, shell: rootShell(route, signal) }] : [];
 	};
 	try {
 		const hosts = (await Promise.all(logins.map(readHost))).flat();

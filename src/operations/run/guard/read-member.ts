@@ -32,9 +32,9 @@ export async function readMemberFiles(
 /** Whether a start of the kubelet or the runtime would now also start the pod of etcd. */
 export async function isRevived(
 	{ ssh, secrets }: SshLogin,
-	{ timeoutMs, sharing }: GuardHosts,
+	{ timeoutMs }: GuardHosts,
 	signal: AbortSignal,
 ): Promise<boolean> {
-	const state = await readHostState(shellOn(ssh, { secrets, sharing, signal }), { timeoutMs });
+	const state = await readHostState(shellOn(ssh, { secrets, signal }), { timeoutMs });
 	return !isRunning(state) && startersOf(state).some(one => !works(one, state));
 }

@@ -1,11 +1,11 @@
 import { limitsOf } from '../../../app/kubernetes/diagnose.ts';
 import { openThroughNode } from '../../../app/nodes/api-of-nodes.ts';
-import { sessionFor, type SshLogin } from '../../../app/nodes/open-node.ts';
+import type { SshLogin } from '../../../app/nodes/open-node.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { sessionShell } from '../../../host/node/shell.ts';
+import { readingShell } from '../../../host/node/shell.ts';
 import { openCluster, type OpenCluster } from '../../../kubernetes/client/open-cluster.ts';
-import { Tunnel } from '../../../net/ssh/tunnel.ts';
+import { routeTo } from '../../../net/route/host-route.ts';
 import type { ApiRoute } from '../../changes/object-step.ts';
 
 /** The default time limit of an admission webhook, and some time for the rest of the request. */
@@ -22,20 +22,20 @@ export async function openRoute(
 		return openCluster(choice, { env: process.env, ...limitsOf(responseMs) });
 	}
 	const login = logins.find(({ ssh }) => ssh.name === node.host);
-	if (!login || file === undefined) {
+	const route = login && routeTo(login.ssh, login.secrets);
+	if (!route?.tunnelAs || file === undefined) {
 		throw new ExpectedError(t('The plan does not define an SSH connection to {0}.', node.host));
 	}
-	const session = sessionFor(login);
 	try {
-		const remote = { shell: sessionShell(session, signal), tunnel: new Tunnel(session, node.host) };
+		const remote = { shell: readingShell(route, signal), tunnel: route.tunnelAs(node.host) };
 		const cluster = await openThroughNode(node.host, remote, { path: file, server: node.server }, responseMs);
 		const close = (): void => {
 			cluster.close();
-			session.close();
+			route.close();
 		};
 		return { ...cluster, close };
 	} catch (error) {
-		session.close();
+		route.close();
 		throw error;
 	}
 }

@@ -41,11 +41,6 @@ export interface AssessHost {
 	progress(host: string, message: string): void;
 }
 
-export interface Folders {
-	readonly copies: string;
-	readonly sharing: string;
-}
-
 /**
  * Inspects all hosts in parallel and reads a copy of their etcd files. Read-only on the hosts; the copies stay in one folder
  * per host below `copies`. An unreachable host uses its own time limit and stays in the list.
@@ -53,7 +48,7 @@ export interface Folders {
 export async function assess(
 	hosts: readonly RecoveryHost[],
 	secrets: Readonly<Record<string, HostSecrets>>,
-	{ copies, sharing }: Folders,
+	copies: string,
 	face: AssessHost,
 ): Promise<Assessment[]> {
 	const { signal } = face;
@@ -68,7 +63,7 @@ export async function assess(
 		}
 		try {
 			face.progress(host.name, t('detecting how etcd runs'));
-			const shell = await openRootShell(host.ssh, { secrets: secrets[host.name], signal, sharing });
+			const shell = await openRootShell(host.ssh, { secrets: secrets[host.name], signal });
 			const look = await lookAtHost(shell, host, face.texts?.get(host.name));
 			shells.set(host.name, shell);
 			const { hasExactDatabase, ...member } = await assessMember(shell, look, join(copies, host.name), face);

@@ -15,11 +15,11 @@ import type { Executor, Seen } from '../../executor.ts';
 import type { LogCondition } from '../../plan.ts';
 import { LogComparison } from '../../recovery/changes/log-comparison.ts';
 
-/** Reads the end of a member's WAL again, through a copy below `folder` that it then deletes. Read-only on the hosts. */
+/** Reads the end of a member's WAL again, through a copy below `copies` that it then deletes. Read-only on the hosts. */
 export function logExecutor(
 	hosts: readonly SshHost[],
 	secrets: Readonly<Record<string, HostSecrets>>,
-	{ copies, sharing }: { readonly copies: string; readonly sharing: string },
+	copies: string,
 ): Pick<Executor<never, LogCondition>, 'ask'> {
 	return {
 		ask: async (condition, { deadline, cancelled }) => {
@@ -33,7 +33,7 @@ export function logExecutor(
 			const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
 			try {
 				await remove();
-				const shell = await openRootShell(host, { secrets: secrets[host.name], signal, sharing });
+				const shell = await openRootShell(host, { secrets: secrets[host.name], signal });
 				return await compare(condition, shell, folder, signal);
 			} catch (error) {
 				throw signal.aborted ? new ExpectedError(t('The files of {0} were not read to the end.', host.name)) : error;

@@ -7,6 +7,7 @@ import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
 import type { MemberDisk } from '../../../model/disk-facts.ts';
+import { inOneRun } from '../../../net/route/one-run.ts';
 import type { Plan } from '../../plan.ts';
 import { isAssessed, mayHaveLeader, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
@@ -60,8 +61,7 @@ export function hostsAt(addresses: readonly string[], where: string): HostsFile 
 export async function survey({ hosts, secrets }: HostsFile, face: AssessHost, folder = stateFolder()): Promise<Survey> {
 	const takenAt = Date.now();
 	const id = `${new Date(takenAt).toISOString().replace(/[-:]|\..*/g, '')}-recover`;
-	const folders = { copies: join(folder, 'recovery', id), sharing: join(folder, 'ssh') };
-	const assessments = await assessWithLosses(hosts, secrets, folders, face);
+	const assessments = await inOneRun(() => assessWithLosses(hosts, secrets, join(folder, 'recovery', id), face));
 	const decision = decide(assessments);
 	const { identity } = decision.comparison;
 	const saved = (await readCatalogue(folder)).filter(

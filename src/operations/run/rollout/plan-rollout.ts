@@ -4,6 +4,7 @@ import { t } from '../../../base/localize.ts';
 import { yamlText } from '../../../base/yaml-text.ts';
 import type { Machine } from '../../../host/analysis/machine.ts';
 import type { NodeInCluster } from '../../../host/changes/kubeadm-settings.ts';
+import { inOneRun } from '../../../net/route/one-run.ts';
 import { planOfTrials } from '../../changes/changes-plan.ts';
 import { describeRejection, TokensRejected } from '../../changes/effects/token-settings.ts';
 import { describeFinding, isOfSecurity } from '../../changes/lint-edit.ts';
@@ -27,7 +28,11 @@ import { addApprovals } from './serving-steps.ts';
 import { findInterrupted } from './unconfirmed.ts';
 
 /** The plan that makes a kubeadm cluster run with a file. Changes nothing. Throws `ExpectedError` with the reason for a refusal. */
-export async function planRollout(
+export function planRollout(request: RolloutRequest, target: ChangeTarget, signal: AbortSignal): Promise<Rollout> {
+	return inOneRun(() => planOrFindInterrupted(request, target, signal));
+}
+
+async function planOrFindInterrupted(
 	request: RolloutRequest,
 	target: ChangeTarget,
 	signal: AbortSignal,

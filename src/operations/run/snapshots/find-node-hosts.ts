@@ -1,12 +1,11 @@
 import { isIP } from 'node:net';
-import { join } from 'node:path';
 import type { SshLogin } from '../../../app/nodes/open-node.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { hostOf, isLoopback } from '../../../base/hosts.ts';
-import { stateFolder } from '../../../base/node/state-folder.ts';
 import { lookMs, openRootShell } from '../../../host/node/shell.ts';
 import type { SshHost } from '../../../net/ssh/ssh-host.ts';
-import { outputOf } from '../../../net/ssh/ssh.ts';
+import { outputOf } from '../../../net/route/command.ts';
+import { inOneRun } from '../../../net/route/one-run.ts';
 import type { ClusterState, MemberPod } from '../../cluster-state.ts';
 
 interface KnownHost {
@@ -29,7 +28,7 @@ export async function withNodeHosts(
 	if (!state.exec || logins.length === 0) {
 		return state;
 	}
-	const replies = await Promise.all(logins.map(login => readNames(login, signal)));
+	const replies = await inOneRun(() => Promise.all(logins.map(login => readNames(login, signal))));
 	signal.throwIfAborted();
 	const known = replies.filter(reply => typeof reply !== 'string');
 	const pods = state.exec.pods.map(pod => ({ ...pod, host: findHost(pod, known) }));
@@ -39,7 +38,7 @@ export async function withNodeHosts(
 /** Returns the error message if the host cannot be used as root. */
 async function readNames({ ssh, secrets }: SshLogin, signal: AbortSignal): Promise<KnownHost | string> {
 	try {
-		const shell = await openRootShell(ssh, { secrets, signal, sharing: join(stateFolder(), 'ssh') });
+		const shell = await openRootShell(ssh, { secrets, signal });
 		const output = outputOf(ssh.name, await shell.run(['sh', '-c', printNames], { timeoutMs: lookMs }));
 		return { host: shell.host, names: [ssh.destination, ...output.toLowerCase().split(/\s+/).filter(Boolean)] };
 	} catch (error) {

@@ -4,7 +4,7 @@ import { withoutSecretsIn } from '../../../base/secrets.ts';
 import { readHostState } from '../../../host/node/read-state.ts';
 import { lookMs, shellOn, type HostShell } from '../../../host/node/shell.ts';
 import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
-import { outputOf, type Ran } from '../../../net/ssh/ssh.ts';
+import { outputOf, type Ran } from '../../../net/route/command.ts';
 import {
 	changeScript,
 	haltedFolder,
@@ -54,7 +54,6 @@ interface Job {
 export function nodeExecutor(
 	plan: Plan,
 	secrets: Readonly<Record<string, HostSecrets>>,
-	sharing: string,
 ): Executor<NodeAction, GuardCondition> {
 	const { hosts = [], diagnosis } = plan;
 	const hostsOf = ({ own, others }: GuardCondition): GuardHosts => ({
@@ -64,13 +63,12 @@ export function nodeExecutor(
 			unit: diagnosis?.route.logins?.find(({ ssh }) => ssh.name === host)?.unit,
 		})),
 		timeoutMs: diagnosis?.route.timeoutMs ?? guardTimeoutMs,
-		sharing,
 	});
 	const guard = new StepGuard(plan.id, hostsOf);
 	return {
 		act: async (action, run) => {
 			const open = (host: string): HostShell =>
-				shellOn(findPlanHost(hosts, host), { secrets: secrets[host], signal: run.deadline, sharing });
+				shellOn(findPlanHost(hosts, host), { secrets: secrets[host], signal: run.deadline });
 			const job = { plan, work: action.work, shell: open(action.host), open, run, guard };
 			switch (action.operation) {
 				case 'change':

@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream';
+import { shellOn } from '../../../host/node/shell.ts';
 import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
-import { outputOf, runOnHost, type SshRun } from '../../../net/ssh/ssh.ts';
+import { outputOf } from '../../../net/route/command.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { SshAction, SshCondition } from '../../plan.ts';
 import { writeSnapshot } from '../etcd/snapshot.ts';
@@ -10,14 +11,14 @@ import { sshExecutor } from './ssh-executor.ts';
 export function snapshotHostExecutor(
 	host: SshHost,
 	secrets: Readonly<Record<string, HostSecrets>>,
-	sharing: string,
 ): Executor<SshAction, SshCondition> {
-	const ssh = sshExecutor([host], secrets, sharing);
-	const login = { secrets: secrets[host.name], sharing };
+	const ssh = sshExecutor([host], secrets);
 	return {
 		...ssh,
 		act: (action, run) =>
-			action.into === undefined ? ssh.act(action, run) : download(host, action.argv, action.into, login, run),
+			action.into === undefined
+				? ssh.act(action, run)
+				: download(host, action.argv, action.into, secrets[host.name], run),
 	};
 }
 
@@ -25,22 +26,16 @@ function download(
 	host: SshHost,
 	argv: readonly string[],
 	path: string,
-	login: Pick<SshRun, 'secrets' | 'sharing'>,
+	secrets: HostSecrets | undefined,
 	run: StepRun,
 ): Promise<string> {
 	return writeSnapshot(path, run, async writer => {
-		const ended = new AbortController();
-		const signal = AbortSignal.any([run.deadline, run.cancelled, ended.signal]);
+		const signal = AbortSignal.any([run.deadline, run.cancelled]);
 		const into = async (output: Readable): Promise<void> => {
 			for await (const bytes of output) {
 				await writer.add(bytes as Buffer);
 			}
 		};
-		try {
-			outputOf(host.name, await runOnHost(host, argv, { ...login, signal, into }));
-		} finally {
-			// After a failed write, ssh would wait for a reader.
-			ended.abort();
-		}
+		outputOf(host.name, await shellOn(host, { secrets, signal }).run(argv, { into }));
 	});
 }

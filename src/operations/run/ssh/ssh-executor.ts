@@ -3,8 +3,8 @@ import { t } from '../../../base/localize.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { SshAction, SshCondition } from '../../plan.ts';
-import { outputOf, runOnHost, type Ran } from '../../../net/ssh/ssh.ts';
-import { localShell } from '../../../host/node/shell.ts';
+import { outputOf, type Ran } from '../../../net/route/command.ts';
+import { shellOn } from '../../../host/node/shell.ts';
 import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
 import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 
@@ -20,16 +20,12 @@ export function findPlanHost(hosts: readonly SshHost[], name: string): SshHost {
 export function sshExecutor(
 	hosts: readonly SshHost[],
 	secrets: Readonly<Record<string, HostSecrets>>,
-	sharing: string,
 ): Executor<SshAction, SshCondition> {
-	const hostOf = (name: string): SshHost => findPlanHost(hosts, name);
 	const runOf = async ({ host, argv, stdin, file: path }: SshAction, { deadline: signal }: StepRun): Promise<Ran> => {
 		// A plan can be resumed by another process, so it names the packed file.
 		using opened = path === undefined ? undefined : await openEtcdPath(path, signal);
 		const file = opened && storedPathOf(opened.path);
-		return await (hostOf(host).isLocal
-			? localShell(host, signal).run(argv, { stdin })
-			: runOnHost(hostOf(host), argv, { signal, secrets: secrets[host], stdin, file, sharing }));
+		return await shellOn(findPlanHost(hosts, host), { secrets: secrets[host], signal }).run(argv, { stdin, file });
 	};
 	return {
 		act: async (action, run) => {

@@ -111,7 +111,7 @@ describe('The plan runner', () => {
 
 	it('runs no command on a host that the plan does not name', async () => {
 		await assert.rejects(
-			async () => sshExecutor([], {}, folder).act({ kind: 'ssh', host: 'other', argv: ['true'] }, newStepRun()),
+			async () => sshExecutor([], {}).act({ kind: 'ssh', host: 'other', argv: ['true'] }, newStepRun()),
 			/does not define an SSH connection/,
 		);
 	});

@@ -7,7 +7,7 @@ import { hideSecrets } from '../../../../host/mask/placeholders.ts';
 import { lookMs } from '../../../../host/node/shell.ts';
 import type { FileChange } from '../../../../model/changes/file-change.ts';
 import type { MachineChange } from '../../../../model/changes/machine-change.ts';
-import { outputOf } from '../../../../net/ssh/ssh.ts';
+import { outputOf } from '../../../../net/route/command.ts';
 import type { EditEffects } from '../../../changes/effects/edit-effects.ts';
 import { digestScript } from '../../../changes/hosts/change-script.ts';
 import { mayInterruptMember, mayStartMember } from '../../../changes/hosts/member-effects.ts';

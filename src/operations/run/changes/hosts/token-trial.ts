@@ -4,7 +4,7 @@ import { sleep } from '../../../../base/node/wait.ts';
 import { componentIn } from '../../../../host/analysis/machine.ts';
 import { readHostState } from '../../../../host/node/read-state.ts';
 import { lookMs, type HostShell } from '../../../../host/node/shell.ts';
-import { outputOf } from '../../../../net/ssh/ssh.ts';
+import { outputOf } from '../../../../net/route/command.ts';
 import type { NodeAction, NodeWork, GuardCondition } from '../../../changes/hosts/node-action.ts';
 import type { Executor, StepRun } from '../../../executor.ts';
 import { sh } from '../../../recovery/host-script.ts';

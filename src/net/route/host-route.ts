@@ -1,0 +1,24 @@
+import type { Rights } from '../ssh/session.ts';
+import type { HostSecrets, SshHost } from '../ssh/ssh-host.ts';
+import type { Tunnel } from '../ssh/tunnel.ts';
+import type { CommandStreams, Ran } from './command.ts';
+import { localRoute } from './local-route.ts';
+import { sessionRoute } from './session-route.ts';
+
+/** The way to one host. `commandThrough` prints a command that takes it. */
+export interface HostRoute {
+	readonly host: SshHost;
+	/** Throws `ExpectedError` unless the host responds now. */
+	logIn(signal: AbortSignal): Promise<Rights>;
+	/** Throws `ExpectedError` if the command did not run to its end, and never repeats it. An exit code is a normal result. */
+	run(argv: readonly string[], signal: AbortSignal, streams?: CommandStreams): Promise<Ran>;
+	/** Connects from the host, which has this name in errors. Missing for this machine, which connects by itself. */
+	readonly tunnelAs?: (name: string) => Tunnel;
+	/** Ends the commands and connections of this route. The other routes of the run keep the session. */
+	close(): void;
+}
+
+/** Connects with the first use. Outside of `inOneRun`, its session ends after `idleMs` without a command. */
+export function routeTo(host: SshHost, secrets?: HostSecrets, idleMs?: number): HostRoute {
+	return host.isLocal ? localRoute(host) : sessionRoute(host, secrets, idleMs);
+}
