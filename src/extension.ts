@@ -3,6 +3,7 @@ import { setFrontEnd } from './base/front-end.ts';
 import { setLocalShell } from './base/shell/local-shell.ts';
 import { setTranslations } from './base/localize.ts';
 import { setTrust } from './base/trust.ts';
+import { setLoginQuestions } from './net/ssh/login-questions.ts';
 import type { App } from './vscode/app.ts';
 import { registerClusterPages } from './vscode/page/cluster-page.ts';
 import { ClusterModels } from './vscode/clusters/cluster-models.ts';
@@ -57,6 +58,9 @@ export function activate(context: ExtensionContext): Api {
 	setTrust(() => workspace.isTrusted);
 	const session = new Session();
 	const log = new Log();
+	setLoginQuestions(async () =>
+		(await import('./vscode/nodes/editor-questions.ts')).openEditorQuestions(context.secrets, log),
+	);
 	let watching: Disposable | undefined;
 	const openFile = async () => {
 		const file = await import('./app/connections.ts');

@@ -36,6 +36,7 @@ export interface CommandAccess {
 	readonly passphraseFile?: string | undefined;
 	readonly hostsFile?: string | undefined;
 	readonly sshConfig?: string | undefined;
+	readonly sudoPasswordFile?: string | undefined;
 	/** The user gave a token as an option, which commands must not contain. */
 	readonly needsToken?: boolean;
 	/** Names of the ETCDCTL variables in the user's shell. */
@@ -78,9 +79,10 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 }
 
 /** A plan that needs only the hosts, which follow `--ssh`. A hosts file replaces them, because it has their logins. */
-function onHosts({ args }: Call, { hostsFile, sshConfig }: CommandAccess): string {
+function onHosts({ args }: Call, { hostsFile, sshConfig, sudoPasswordFile }: CommandAccess): string {
 	const own = hostsFile !== undefined && args.includes('--ssh') ? args.slice(0, args.indexOf('--ssh')) : args;
-	return commandOf(['quorum', ...own, ...wordsOf({ hosts: hostsFile, 'ssh-config': sshConfig, unlock: true })]);
+	const login = { hosts: hostsFile, 'ssh-config': sshConfig, 'sudo-password-file': sudoPasswordFile };
+	return commandOf(['quorum', ...own, ...wordsOf({ ...login, unlock: true })]);
 }
 
 /** Commands for a node, with its certificates. Plans need Quorum, which is not installed on a remote node. */

@@ -24,6 +24,7 @@ export interface Flags extends EtcdctlFlags {
 	readonly ssh?: readonly string[];
 	readonly hosts?: string;
 	readonly sshConfig?: string;
+	readonly sudoPasswordFile?: string;
 	readonly route: EtcdRoute;
 	readonly makeClientCertificate?: boolean;
 	readonly replay?: string;

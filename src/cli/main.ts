@@ -9,12 +9,13 @@ import { historyCommand } from './history-command.ts';
 import { inspectCommand } from './inspect-command.ts';
 import { lintCommand } from './lint-command.ts';
 import { liveStatsCommand } from './live-stats-command.ts';
+import { withLoginOptions } from './login/login-options.ts';
 import { logsCommand } from './logs-command.ts';
 import { mcpCommand } from './mcp-command.ts';
 import { operationCommands } from './operations/index.ts';
 import { serveCommand } from './serve-command.ts';
 import { undeleteCommand } from './undelete-command.ts';
-import { runProgram } from './program.ts';
+import { runProgram, type MakeCommand } from './program.ts';
 import { upgradeCheckCommand } from './upgrade/upgrade-check-command.ts';
 import { watchCommand } from './watch-command.ts';
 
@@ -36,7 +37,11 @@ export const allCommands = [
 	mcpCommand,
 	...operationCommands,
 	completionCommand,
-];
+].map(
+	(make): MakeCommand =>
+		exit =>
+			withLoginOptions(make(exit)),
+);
 
 /** These run until they are stopped, so each of their diagnoses logs in by itself. */
 const lasting: readonly (string | undefined)[] = ['watch', 'mcp', 'serve'];

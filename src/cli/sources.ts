@@ -53,7 +53,7 @@ export function readOptions({ kind, flags }: ChosenSource): DiagnoseOptions {
 
 /** A recording has no credentials: its commands get those that are given with it. */
 function commandAccessOf(flags: Flags): CommandAccess {
-	const { connection, passwordFile, passphraseFile, hosts: hostsFile, sshConfig } = flags;
+	const { connection, passwordFile, passphraseFile, hosts: hostsFile, sshConfig, sudoPasswordFile } = flags;
 	const variables = Object.keys(process.env).filter(name => name.startsWith('ETCDCTL_'));
 	const etcd = { ...accessFlags(flags), ...(flags.user !== undefined && { user: flags.user.replace(/:.*/s, '') }) };
 	const isGiven = (flags.cacert ?? flags.cert ?? flags.user) !== undefined;
@@ -63,6 +63,7 @@ function commandAccessOf(flags: Flags): CommandAccess {
 		passphraseFile,
 		hostsFile,
 		sshConfig,
+		sudoPasswordFile,
 		variables,
 		needsToken: flags.authJwtToken !== undefined && !flags.fromVariables?.includes('authJwtToken'),
 		etcd: isGiven ? etcd : undefined,

@@ -1,4 +1,5 @@
 import type { Chore } from './chores.ts';
+import type { Login } from './machines.ts';
 import type { Random } from './random.ts';
 
 export type TargetKind =
@@ -117,7 +118,7 @@ export interface Lab {
 	close(): Promise<void>;
 }
 
-export type StartLab = (random: Random) => Promise<Lab>;
+export type StartLab = (random: Random, login: Login) => Promise<Lab>;
 
 /** All that is needed to score a drill again. */
 export interface Drill {

@@ -26,13 +26,21 @@ const path = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 /** Five changes, each with its way back. */
 const fixSeconds = '1500';
 
-/** The administrator, who needs sudo. */
-const addUser = `echo ops:x:61001:61001::/var/lib/ops:/bin/bash >>/etc/passwd
-	echo ops:x:61001: >>/etc/group
-	echo 'ops:*:20000::::::' >>/etc/shadow
-	install -d -o ops /var/lib/ops
-	printf '%s\\n' 'Defaults !fqdn, secure_path="${path}"' 'ops ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers
-	chmod 440 /etc/sudoers`;
+/** How the administrator becomes root. */
+export const logins = ['root', 'sudo', 'sudo with a password'] as const;
+export type Login = (typeof logins)[number];
+
+export const sudoPassword = 'lab sesame';
+
+function addUser(login: Login): string {
+	const rule = login === 'sudo' ? 'NOPASSWD: ALL' : 'ALL';
+	return `echo ops:x:61001:61001::/var/lib/ops:/bin/bash >>/etc/passwd
+		echo ops:x:61001: >>/etc/group
+		echo "ops:$(openssl passwd -6 -stdin):20000::::::" >>/etc/shadow
+		install -d -o ops /var/lib/ops
+		printf '%s\\n' 'Defaults !fqdn, secure_path="${path}"' 'ops ALL=(ALL) ${rule}' >/etc/sudoers
+		chmod 440 /etc/sudoers`;
+}
 
 export const unusedAddress = `${subnet}.99`;
 export const workstationAddress = `${subnet}.1`;
@@ -60,14 +68,16 @@ export class Machines {
 	readonly #cgroups: string[] = [];
 	readonly #deadlineSeconds: string;
 	readonly #usesCgroupV1: boolean;
+	readonly #login: Login;
 	#workstation = 0;
 	#recordings = 0;
 	#backups = 0;
 
 	/** The deadline is that of each script. */
-	constructor({ deadlineSeconds = 90, usesCgroupV1 = false } = {}) {
+	constructor({ deadlineSeconds = 90, usesCgroupV1 = false, login = 'sudo' as Login } = {}) {
 		this.#deadlineSeconds = String(deadlineSeconds);
 		this.#usesCgroupV1 = usesCgroupV1;
+		this.#login = login;
 	}
 
 	async start({ names, script, programs, hasNames, args = [] }: Plan): Promise<void> {
@@ -145,7 +155,8 @@ export class Machines {
 	}
 
 	get #sshFlags(): string {
-		return `--ssh-config=${this.sshConfig} --ssh ${this.hosts.map(({ name }) => name).join(' ')}`;
+		const sudo = this.#login === 'sudo with a password' ? `--sudo-password-file=${this.dir}/sudo-password ` : '';
+		return `${sudo}--ssh-config=${this.sshConfig} --ssh ${this.hosts.map(({ name }) => name).join(' ')}`;
 	}
 
 	slowLogins(): Promise<unknown> {
@@ -217,8 +228,9 @@ export class Machines {
 		for (const key of ['key', 'host_key'])
 			await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, key)]);
 		writeFileSync(join(dir, 'known_hosts'), `* ${readFileSync(join(dir, 'host_key.pub'), 'utf8')}`);
+		writeFileSync(join(dir, 'sudo-password'), `${sudoPassword}\n`);
 		const options = [
-			'User ops',
+			`User ${this.#login === 'root' ? 'root' : 'ops'}`,
 			`IdentityFile ${dir}/key`,
 			'IdentitiesOnly yes',
 			`UserKnownHostsFile ${dir}/known_hosts`,
@@ -235,7 +247,13 @@ export class Machines {
 		mkdirSync(join(folder, 'bin'), { recursive: true });
 		Object.entries(programs).forEach(([command, file]) => symlinkSync(file, join(folder, 'bin', command)));
 		const keys = [`HostKey ${this.dir}/host_key`, `AuthorizedKeysFile ${this.dir}/key.pub`];
-		const options = [...keys, 'PermitRootLogin no', 'StrictModes no', 'UsePAM no', `SetEnv PATH=${path}`];
+		const options = [
+			...keys,
+			`PermitRootLogin ${this.#login === 'root' ? 'yes' : 'no'}`,
+			'StrictModes no',
+			'UsePAM no',
+			`SetEnv PATH=${path}`,
+		];
 		writeFileSync(join(folder, 'sshd_config'), `${options.join('\n')}\n`);
 		const cgroups = makeCgroups(`${basename(this.dir)}-${name}`, this.#usesCgroupV1);
 		this.#cgroups.push(...cgroups);
@@ -253,7 +271,7 @@ export class Machines {
 			run: (script, input) => this.#enter(pid, [...namespaces, '--root', '--wd'], script, input),
 		};
 		await this.run(`ip link add ${name} type veth peer name eth0 netns ${pid}; ip link set ${name} master br0 up`);
-		await host.run(addUser);
+		await host.run(addUser(this.#login), sudoPassword);
 		await host.run(`ip addr add ${address}/24 dev eth0; ip link set eth0 up; ip link set lo up
 			until systemctl is-active --quiet ssh systemd-journald 2>/dev/null; do sleep 0.1; done`);
 		return host;

@@ -8,6 +8,7 @@ import { startEtcdLab } from './etcd/lab.ts';
 import { inTurn } from './in-turn.ts';
 import { startKubeadmLab } from './kubeadm/lab.ts';
 import { nameDrills, runLanes, wasInterrupted, type Answer } from './lanes.ts';
+import { logins } from './machines.ts';
 import { Random } from './random.ts';
 import { replayEvidence, unpackEvidence } from './replay.ts';
 import { runDrill } from './run-drill.ts';
@@ -15,7 +16,10 @@ import { hasChangeOfFault, score } from './score.ts';
 import { hasDrill, listDrills, readDrill } from './store.ts';
 import { describeDrill, summarize, summarizeCompared, type Compared, type Scores } from './summary.ts';
 
-const labs: Record<string, StartLab> = { etcd: startEtcdLab, kubeadm: startKubeadmLab };
+const labs: Record<string, StartLab> = {
+	etcd: (random, login) => startEtcdLab(random, undefined, login),
+	kubeadm: (random, login) => startKubeadmLab(random, undefined, login),
+};
 
 const { lab, seed, count, exam, cure, replay, show, lanes } = JSON.parse(process.argv[2]);
 const part = exam ? 'exam' : 'practice';
@@ -36,7 +40,8 @@ if (show !== undefined && !listDrills(folder).includes(show)) {
 /** Each attempt has a new lab: the restarts, logs and events of an earlier fault would be in its reports. */
 async function attempt(name: string, number: number): Promise<Answer> {
 	const seed = `${part}/${name}/${number}`;
-	const running = await inTurn(() => labs[lab](new Random(`${seed}/lab`)));
+	const login = new Random(`${seed}/login`).pick(logins);
+	const running = await inTurn(() => labs[lab](new Random(`${seed}/lab`), login));
 	try {
 		const drill = await runDrill(running, { name, index: names.indexOf(name), isExam: exam, cures: cure, seed });
 		return { drill, line: exam ? 'done' : [drill.cure?.outcome, describeDrill(drill)].filter(Boolean).join(': ') };

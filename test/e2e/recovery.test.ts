@@ -64,6 +64,8 @@ describe('A window with a cluster that has lost quorum @release', function () {
 			await window.runCommand('Quorum: Recover from Quorum Loss…');
 			await choose('Other hosts…');
 			await type('path of a hosts file', 'guests.json');
+			// sudo also asks a user for a password whom it would refuse.
+			await page.locator('.quick-input-box input[type=password]').press('Escape');
 			await page.locator('.quick-input-title', { hasText: 'Could not read the data of cp-1' }).waitFor();
 		};
 		await window.runCommand('Quorum: Diagnose etcd');

@@ -62,7 +62,13 @@ export async function diagnoseNodes(
 		const loggedIn = new Set<HostRoute>();
 		try {
 			const readers = logins.map(login => readerOf(login, loggedIn));
-			return await diagnoseWith(readers, choice, options, host);
+			const hasAskedSince = (time: number): boolean => logins.some(({ route }) => route.hasAskedSince(time));
+			return await diagnoseWith(
+				await startReading(readers, hasAskedSince, options.timeoutMs, host),
+				choice,
+				options,
+				host,
+			);
 		} finally {
 			logins.forEach(({ route }) => route.close());
 		}
@@ -84,17 +90,41 @@ function readerOf(login: RoutedLogin, loggedIn: Set<HostRoute>): NodeReader {
 
 type NodeReader = (timeoutMs: number, signal: AbortSignal) => Promise<ReadNode>;
 
-async function diagnoseWith(
+interface FirstReading {
+	readonly readers: readonly NodeReader[];
+	readonly takenAt: number;
+	readonly pending: readonly Promise<ReadNode>[];
+	readonly early: readonly OpenNode[];
+}
+
+/** If the user had to answer a question, the diagnosis begins after that, so that its facts are from one moment. */
+async function startReading(
 	readers: readonly NodeReader[],
+	hasAskedSince: (time: number) => boolean,
+	timeoutMs: number,
+	host: KubernetesHost,
+): Promise<FirstReading> {
+	const start = async (): Promise<FirstReading> => {
+		const takenAt = Date.now();
+		const pending = readers.map(read => read(timeoutMs, host.signal));
+		host.progress(0, pending.length, t('Reading the hosts'));
+		return { readers, takenAt, pending, early: await firstNodes(pending, host.signal) };
+	};
+	const first = await start();
+	if (!hasAskedSince(first.takenAt)) {
+		return first;
+	}
+	await Promise.all(first.pending);
+	return start();
+}
+
+async function diagnoseWith(
+	{ readers, takenAt, pending, early }: FirstReading,
 	choice: NodeChoice,
 	options: NodeOptions,
 	host: KubernetesHost,
 ): Promise<KubernetesRun> {
-	const takenAt = Date.now();
 	const { timeoutMs } = options;
-	const pending = readers.map(read => read(timeoutMs, host.signal));
-	host.progress(0, pending.length, t('Reading the hosts'));
-	const early = await firstNodes(pending, host.signal);
 	const { nodes, foreign } = ofOneCluster(early);
 	const isOutage = early.some(({ state }) => hasComponentDown(state));
 	const skipsWindow = !options.isWindowChosen && (isOutage || early.length < pending.length);
@@ -116,12 +146,13 @@ async function diagnoseWith(
 	});
 	const testing = testReadNodes(pending, cluster.listed, limits.timeoutMs + windowMs / 2, host.signal);
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {
-		const hosts = (await reading).map(({ reply }) => reply).map(await testing);
+		const read = await reading;
+		const hosts = read.map(({ reply }) => reply).map(await testing);
 		const name = hosts.map(each => each.name).join(', ');
 		return judge(
 			{ ...asked, facts: { ...asked.facts, hosts } },
 			secrets,
-			{ name, notes },
+			{ name, notes: [...notes, ...read.flatMap(({ refusal }) => refusal ?? [])] },
 			options,
 			takenAt,
 			host.signal,

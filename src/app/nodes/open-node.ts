@@ -43,6 +43,8 @@ export interface ReadNode {
 	readonly reply: HostReply;
 	/** Missing if the host could not be read. */
 	readonly node?: OpenNode;
+	/** Why it was not read as root. */
+	readonly refusal?: string | undefined;
 }
 
 /** A program that hangs is asked on its host, and then as a part of the cluster. Both together take about one timeout. */
@@ -66,18 +68,18 @@ export async function readNode(
 		return readLocalNode(timeoutMs, signal);
 	}
 	const destination = destinationOf(ssh);
-	const deadline = limitLogin(timeoutMs, () => loggedIn?.size === 0);
+	const deadline = limitLogin(route, timeoutMs, () => loggedIn?.size === 0);
 	const inTime = deadline.signal;
 	let isLoggedIn = false;
 	try {
-		await route.logIn(AbortSignal.any([signal, inTime])).finally(() => deadline[Symbol.dispose]());
+		const { refusal } = await route.logIn(AbortSignal.any([signal, inTime])).finally(() => deadline[Symbol.dispose]());
 		loggedIn?.add(route);
 		isLoggedIn = true;
 		const shell = readingShell(route, signal);
 		const state = await readHostState(shell, { timeoutMs: Math.round(timeoutMs * shareOfHost), unit });
 		const name = isIP(ssh.name) === 0 ? ssh.name : (state.nodeName ?? state.hostname);
 		const tunnel = tunnelAs(name);
-		return { reply: { name, destination, state }, node: { name, state, remote: { shell, tunnel } } };
+		return { reply: { name, destination, state }, node: { name, state, remote: { shell, tunnel } }, refusal };
 	} catch (error) {
 		if (!(error instanceof ExpectedError)) {
 			throw error;

@@ -4,6 +4,7 @@ import { findFix, needsHosts, type Fix } from '../../model/changes/find-fix.ts';
 import { listGuesses, type Guess } from '../../model/states/suspect-change.ts';
 import type { CauseOptions } from '../../report/cause-text.ts';
 import type { ChosenSource } from '../choose-source.ts';
+import { sudoOptions } from '../login/login-options.ts';
 import { resumedOptions } from './resumed-options.ts';
 
 /** The command that fixes a cause with the access of this diagnosis. Undefined for a source that `quorum fix` does not take. */
@@ -39,6 +40,7 @@ export function fixCommandOf({ kind, flags }: ChosenSource, consent: readonly st
 	const ofNodes = [
 		...(ssh ? ['--ssh', ...ssh] : hosts === undefined ? ['--local'] : ['--hosts', hosts]),
 		...(sshConfig === undefined ? [] : ['--ssh-config', sshConfig]),
+		...sudoOptions(flags),
 	];
 	const ofCluster = [
 		...resumedOptions(connection),

@@ -20,6 +20,7 @@ import type { OperationFlags } from './flags.ts';
 import { withNextStep } from './next-step.ts';
 import { resumedOptions, type ResumeFlags } from './resumed-options.ts';
 import { demandCluster, terminalPlanHost, type TerminalPlanHost } from './terminal-host.ts';
+import { sudoOptions } from '../login/login-options.ts';
 import { notify, print, printLines } from '../print.ts';
 
 export type Entered = Awaited<ReturnType<typeof enterOf>>;
@@ -108,8 +109,9 @@ async function runnerOfChanges({ cluster }: Plan, flags: ResumeFlags): Promise<P
 	return { ...runnerOf({ connection: { name: cluster.name, endpoints: [] }, secrets: {} }, flags), hostSecrets };
 }
 
-export function undoCommand(id: string, { hosts }: Pick<ResumeFlags, 'hosts'>): string {
-	return localCommand(['quorum', 'plan', 'undo', id, ...(hosts === undefined ? [] : ['--hosts', hosts]), '--unlock']);
+export function undoCommand(id: string, flags: Pick<ResumeFlags, 'hosts' | 'sudoPasswordFile'>): string {
+	const hosts = flags.hosts === undefined ? [] : ['--hosts', flags.hosts];
+	return localCommand(['quorum', 'plan', 'undo', id, ...hosts, ...sudoOptions(flags), '--unlock']);
 }
 
 async function hostSecretsOf(hostsFile: string) {
@@ -184,7 +186,7 @@ async function withTerminalHost(
 
 /** The command as the user can run it, without a password or token. */
 export function resumeCommand(id: string, given: ResumeFlags): string {
-	return localCommand(['quorum', 'plan', 'resume', id, ...resumedOptions(given)]);
+	return localCommand(['quorum', 'plan', 'resume', id, ...resumedOptions(given), ...sudoOptions(given)]);
 }
 
 /** For a plan of an earlier command. A restore has changed the ID of the cluster since, but its plan has the old one. */

@@ -1,7 +1,8 @@
 import { withoutVariables } from '../connection-of.ts';
+import type { SudoFlags } from '../login/login-options.ts';
 import type { OperationFlags } from './flags.ts';
 
-export type ResumeFlags = OperationFlags & { readonly hosts?: string };
+export type ResumeFlags = OperationFlags & SudoFlags & { readonly hosts?: string };
 
 /** Options that are also needed to resume a plan. */
 const resumedFlags = [

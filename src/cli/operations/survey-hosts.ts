@@ -5,12 +5,13 @@ import { t } from '../../base/localize.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import type { Purpose } from '../../operations/recovery/without-plan.ts';
 import type { Survey } from '../../operations/run/recover/recover.ts';
+import { sudoOptions, type SudoFlags } from '../login/login-options.ts';
 import { notify } from '../print.ts';
 import { enterWithoutEndpoints } from '../enter.ts';
 import type { OperationFlags } from './flags.ts';
 import type { Entered } from './operate.ts';
 
-export interface HostsFlags extends OperationFlags {
+export interface HostsFlags extends OperationFlags, SudoFlags {
 	readonly hosts?: string;
 	readonly sshConfig?: string;
 	readonly lost?: readonly string[];
@@ -28,10 +29,12 @@ export function withHosts(command: Command): Command {
 }
 
 /** The options of `withHosts` for a later command, which can run in another folder. */
-export function hostsOptions({ hosts, sshConfig, lost = [] }: HostsFlags): string[] {
+export function hostsOptions(flags: HostsFlags): string[] {
+	const { hosts, sshConfig, lost = [] } = flags;
 	return [
 		...(hosts === undefined ? [] : ['--hosts', resolve(hosts)]),
 		...(sshConfig === undefined ? [] : ['--ssh-config', resolve(sshConfig)]),
+		...sudoOptions(flags),
 		...lost.flatMap(name => ['--lost', name]),
 	];
 }

@@ -113,7 +113,7 @@ export function rootAdvice({ name, destination, state }: Machine): string | unde
 	return destination === undefined
 		? t('Some parts of this machine need root and were not read. Run `{0}`.', 'sudo quorum diagnose')
 		: t(
-				'Some parts of {0} need root and were not read. Allow sudo without a password, or run `{1}`.',
+				'Some parts of {0} need root and were not read. Allow sudo, or run `{1}`.',
 				name,
 				shellCommand(['quorum', 'diagnose', '--ssh', `root@${destination.replace(/^.*@/, '')}`]),
 			);

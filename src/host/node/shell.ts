@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
 import type { CommandStreams, Ran } from '../../net/route/command.ts';
 import { routeTo, type HostRoute } from '../../net/route/host-route.ts';
+import { limitLogin } from '../../net/route/limit-login.ts';
 import { localHost, type HostSecrets, type SshHost } from '../../net/ssh/ssh-host.ts';
 
 /** Runs commands on one host. */
@@ -29,7 +29,8 @@ export async function openRootShell(
 	{ secrets, signal }: Login,
 ): Promise<HostShell & { readonly host: SshHost }> {
 	const route = routeTo(given, secrets);
-	const sudo = await demandRoot(route, within(signal, lookMs));
+	using limit = limitLogin(route, lookMs);
+	const sudo = await demandRoot(route, AbortSignal.any([signal, limit.signal]));
 	return { ...rootShell(route, signal), host: { ...given, sudo } };
 }
 
@@ -67,9 +68,7 @@ export function readingShell(route: HostRoute, signal: AbortSignal): HostShell {
 async function demandRoot(route: HostRoute, signal: AbortSignal): Promise<boolean> {
 	const { usesSudo, refusal } = await route.logIn(signal);
 	if (refusal !== undefined) {
-		throw new ExpectedError(
-			t('{0}: permission denied. Log in as root, or allow sudo without a password. {1}', route.host.name, refusal),
-		);
+		throw new ExpectedError(refusal);
 	}
 	return usesSudo;
 }

@@ -1,5 +1,5 @@
-import type { Rights } from '../ssh/session.ts';
 import type { HostSecrets, SshHost } from '../ssh/ssh-host.ts';
+import type { Rights } from '../ssh/start-shell.ts';
 import type { Tunnel } from '../ssh/tunnel.ts';
 import type { CommandStreams, Ran } from './command.ts';
 import { localRoute } from './local-route.ts';
@@ -14,6 +14,8 @@ export interface HostRoute {
 	run(argv: readonly string[], signal: AbortSignal, streams?: CommandStreams): Promise<Ran>;
 	/** Connects from the host, which has this name in errors. Missing for this machine, which connects by itself. */
 	readonly tunnelAs?: (name: string) => Tunnel;
+	/** Whether the user was asked anything for a login of this run since that time. */
+	hasAskedSince(time: number): boolean;
 	/** Ends the commands and connections of this route. The other routes of the run keep the session. */
 	close(): void;
 }

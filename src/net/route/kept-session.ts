@@ -1,9 +1,11 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Channel } from '../ssh/channel.ts';
-import { HostSession, type Rights } from '../ssh/session.ts';
+import type { LoginAnswers } from '../ssh/login-answers.ts';
+import { HostSession } from '../ssh/session.ts';
 import type { HostSecrets, SshHost } from '../ssh/ssh-host.ts';
 import { DeniedError, inWords } from '../ssh/ssh.ts';
+import type { Rights } from '../ssh/start-shell.ts';
 import type { CommandStreams, Ran } from './command.ts';
 
 /** After this time without a line from the host, a command first makes sure that the session still works. */
@@ -20,6 +22,7 @@ interface Login {
 export class KeptSession {
 	readonly #host: SshHost;
 	readonly #secrets: HostSecrets | undefined;
+	readonly #answers: LoginAnswers;
 	readonly #idleMs: number | undefined;
 	readonly #closing = new AbortController();
 	#login: Login | undefined;
@@ -29,9 +32,10 @@ export class KeptSession {
 	#idle: NodeJS.Timeout | undefined;
 
 	/** With `idleMs`, the session ends by itself after that time without a command or connection. */
-	constructor(host: SshHost, secrets: HostSecrets | undefined, idleMs?: number) {
+	constructor(host: SshHost, secrets: HostSecrets | undefined, answers: LoginAnswers, idleMs?: number) {
 		this.#host = host;
 		this.#secrets = secrets;
+		this.#answers = answers;
 		this.#idleMs = idleMs;
 	}
 
@@ -53,7 +57,7 @@ export class KeptSession {
 			return await session.run(argv, signal, streams);
 		}
 		// The shell of a session reads its input byte by byte, which is too slow for a snapshot.
-		const own = new HostSession(this.#host, this.#secrets);
+		const own = new HostSession(this.#host, this.#secrets, this.#answers);
 		return await own.run(argv, signal, streams).finally(() => own.close());
 	}
 
@@ -127,7 +131,7 @@ export class KeptSession {
 		if (this.#failure instanceof DeniedError && this.#secrets?.password !== undefined) {
 			throw this.#failure;
 		}
-		const session = new HostSession(this.#host, this.#secrets);
+		const session = new HostSession(this.#host, this.#secrets, this.#answers);
 		const login: Login = { session, rights: session.logIn(this.#closing.signal), isDone: false, waiting: 0 };
 		const settle = (failure?: unknown): void => {
 			login.isDone = true;

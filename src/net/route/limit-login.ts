@@ -1,3 +1,5 @@
+import type { HostRoute } from './host-route.ts';
+
 /** If no host has let Quorum in, a report would be empty, so the logins get this many timeouts. Quorum default. */
 const patientTimeouts = 3;
 
@@ -7,10 +9,14 @@ export interface LoginLimit extends Disposable {
 	readonly passedMs: number;
 }
 
-export function limitLogin(timeoutMs: number, areAllLate = (): boolean => false): LoginLimit {
+/** A period in which the user was asked does not count. */
+export function limitLogin(route: HostRoute, timeoutMs: number, areAllLate = (): boolean => false): LoginLimit {
 	const controller = new AbortController();
 	let count = 0;
 	const timer = setInterval(() => {
+		if (route.hasAskedSince(Date.now() - timeoutMs)) {
+			return;
+		}
 		count++;
 		if (count >= patientTimeouts || !areAllLate()) {
 			controller.abort();

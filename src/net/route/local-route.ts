@@ -33,6 +33,7 @@ export function localRoute(host: SshHost): HostRoute {
 				throw new ExpectedError(t('{0}: {1}', host.name, messageOf(error)));
 			}
 		},
+		hasAskedSince: () => false,
 		close: () => undefined,
 	};
 }

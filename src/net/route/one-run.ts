@@ -1,9 +1,11 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { LoginAnswers } from '../ssh/login-answers.ts';
 import type { KeptSession } from './kept-session.ts';
 
 /** What the routes of one run share. */
 interface RunOfRoutes {
 	readonly sessions: Map<string, KeptSession>;
+	answers?: LoginAnswers;
 	hasEnded: boolean;
 }
 

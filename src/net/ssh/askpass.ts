@@ -5,6 +5,7 @@ import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeOwnFile } from '../../base/node/write-file.ts';
+import type { HostKey } from './login-questions.ts';
 import type { HostSecrets } from './ssh-host.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 
@@ -12,26 +13,37 @@ const isWindows = process.platform === 'win32';
 
 export interface Prompts {
 	readonly env: NodeJS.ProcessEnv;
+	/** Whether there is a password or a passphrase. */
 	readonly isAnswering: boolean;
+	readonly asksForKey: boolean;
 	/** Gives the password only to this process. The `ssh` for a jump host is another one, and inherits the environment. */
 	restrictTo(pid: number | undefined): void;
 	/** Whether another process has asked for a password. */
 	hasRefused(): boolean;
+	/** Whether the host has shown a key of another type than the known one. */
+	knowsOtherKey(): boolean;
 	forget(): Promise<void>;
 }
 
 /**
- * Answers password prompts of `ssh` without a terminal. `ssh` starts a script that asks this process over a local
+ * Answers the prompts of `ssh` without a terminal. `ssh` starts a script that asks this process over a local
  * connection, so the secret is never in a file, argument, or environment variable. The script is below `parent`, if the
  * caller has a folder: hardened machines run no programs in the temporary one.
  */
-export async function answerPrompts(secrets: HostSecrets | undefined, parent = tmpdir()): Promise<Prompts> {
-	if (secrets?.password === undefined && secrets?.passphrase === undefined) {
+export async function answerPrompts(
+	secrets: HostSecrets | undefined,
+	parent = tmpdir(),
+	askToTrust?: (key: HostKey) => Promise<boolean>,
+): Promise<Prompts> {
+	const isAnswering = secrets?.password !== undefined || secrets?.passphrase !== undefined;
+	if (!isAnswering && !askToTrust) {
 		return {
 			env: {},
-			isAnswering: false,
+			isAnswering,
+			asksForKey: false,
 			restrictTo: () => undefined,
 			hasRefused: () => false,
+			knowsOtherKey: () => false,
 			forget: async () => undefined,
 		};
 	}
@@ -39,17 +51,22 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 	const token = randomUUID();
 	let mayAsk = (_pid: number): boolean => true;
 	let hasRefused = false;
-	const choose = (pid: number, prompt: string): string | undefined => {
+	let knowsOtherKey = false;
+	const choose = async (pid: number, prompt: string): Promise<string | undefined> => {
 		// A passphrase opens a key on this machine. The prompt of a server starts with its name, so it cannot pass for this one.
 		if (prompt.startsWith('Enter passphrase for ')) {
-			return secrets.passphrase;
+			return secrets?.passphrase;
 		}
-		// Other prompts, such as for a host key, get no answer.
+		if (prompt.startsWith('The authenticity of host ')) {
+			knowsOtherKey ||= prompt.includes('keys of different type are already known');
+			const key = parseHostKey(prompt);
+			return key && !knowsOtherKey && (await askToTrust?.(key)) ? 'yes' : 'no';
+		}
 		if (!/password/i.test(prompt)) {
 			return undefined;
 		}
 		hasRefused ||= !mayAsk(pid);
-		return mayAsk(pid) ? secrets.password : undefined;
+		return mayAsk(pid) ? secrets?.password : undefined;
 	};
 	const server = createServer({ allowHalfOpen: true }, socket => answer(socket, token, choose)).unref();
 	await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -63,11 +80,13 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 	});
 	return {
 		env: { ...variablesFor(script), SSH_ASKPASS_REQUIRE: 'force', DISPLAY: process.env['DISPLAY'] ?? ':0' },
-		isAnswering: true,
+		isAnswering,
+		asksForKey: askToTrust !== undefined,
 		restrictTo(own) {
 			mayAsk = pid => pid === own;
 		},
 		hasRefused: () => hasRefused,
+		knowsOtherKey: () => knowsOtherKey,
 		async forget() {
 			server.close();
 			await rm(folder, { recursive: true, force: true });
@@ -75,8 +94,20 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 	};
 }
 
+function parseHostKey(prompt: string): HostKey | undefined {
+	const host = /^The authenticity of host '([^'\n]+)'/.exec(prompt)?.[1];
+	// On Windows, the prompt arrives as a path.
+	const [, type, fingerprint] =
+		/^([\w-]+) key fingerprint is:? (SHA256:[\w+/]{43}|MD5:[\da-f:]{47})/m.exec(prompt.replaceAll('\\', '/')) ?? [];
+	return host && type && fingerprint ? { host, type, fingerprint } : undefined;
+}
+
 /** The token excludes other users of this machine. */
-function answer(socket: Socket, token: string, choose: (pid: number, prompt: string) => string | undefined): void {
+function answer(
+	socket: Socket,
+	token: string,
+	choose: (pid: number, prompt: string) => Promise<string | undefined>,
+): void {
 	let question = '';
 	socket.setTimeout(10_000, () => socket.destroy());
 	// `ssh` exited during the prompt.
@@ -84,7 +115,16 @@ function answer(socket: Socket, token: string, choose: (pid: number, prompt: str
 	socket.on('data', data => (question = `${question}${String(data)}`.slice(0, 10_000)));
 	socket.on('end', () => {
 		const [, given, pid, prompt = ''] = /^(\S+) (\d+) (.*)$/s.exec(question) ?? [];
-		socket.end(given === token ? (choose(Number(pid), prompt) ?? '') : '');
+		if (given !== token) {
+			socket.end();
+			return;
+		}
+		// The user can take long to compare a fingerprint.
+		socket.setTimeout(0);
+		choose(Number(pid), prompt).then(
+			(text = '') => socket.end(text),
+			() => socket.destroy(),
+		);
 	});
 }
 

@@ -17,14 +17,27 @@ const setEnvironment = `unset http_proxy https_proxy all_proxy HTTP_PROXY HTTPS_
 
 /**
  * Starts a shell that runs its standard input: as root if sudo allows it, and bash if the host has it. It reports in the lines
- * of `sessionScript`. `refused` has the words of sudo, and `shell` says how the shell runs and that it takes input.
+ * of `sessionScript`. `shell` says how the shell runs, and that it takes input. `refused` has the user and the words of sudo,
+ * and waits for a line: `sudo` if there is a password. At a second `prompt`, sudo is killed, because PAM would count the end of
+ * its input as one more failure.
  */
 export function sessionCommand(id: string): string[] {
 	const shell = `${setEnvironment}; echo "${id} 0 shell $1"; command -v bash >/dev/null && exec bash -s; exec sh -s`;
 	const start = `[ "$(id -u)" != 0 ] || exec sh -c "$1" sh root
 refusal=$(LC_ALL=C sudo -n true 2>&1 </dev/null) && exec sudo -n -- sh -c "$1" sh sudo
-set -f; echo "${id} 0 refused" $refusal
-exec sh -c "$1" sh user`;
+set -f; echo "${id} 0 refused $(id -un)" $refusal
+read -r answer || exit
+[ "$answer" = sudo ] || exec sh -c "$1" sh user
+exec 3>&1
+sh -c 'echo $$ >&2; exec sudo -S -p "$2" -- sh -c "$1" sh sudo' sh "$1" '${id}-prompt\n' 2>&1 >&3 3>&- | {
+	read -r pid; asked=
+	while IFS= read -r line; do
+		case $line in
+		*${id}-prompt*) [ -z "$asked" ] || kill -9 "$pid"; asked=1; echo "${id} 0 prompt" ;;
+		*) printf '%s\\n' "$line" >&2 ;;
+		esac
+	done
+}`;
 	return ['sh', '-c', start, 'sh', shell];
 }
 

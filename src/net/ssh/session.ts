@@ -4,16 +4,13 @@ import { stateFolder } from '../../base/node/state-folder.ts';
 import { feed, readOutput, type CommandStreams, type Ran } from '../route/command.ts';
 import { answerPrompts, type Prompts } from './askpass.ts';
 import { Channel, maxText, type Wire } from './channel.ts';
+import { LoginAnswers } from './login-answers.ts';
+import type { HostKey } from './login-questions.ts';
 import { lastLine, openLine, pingLine, runLine, sessionCommand, sessionScript } from './session-script.ts';
 import type { HostSecrets, SshHost } from './ssh-host.ts';
-import { connectionLost, inWords, loginFailure, startOnHost, type SshProcess } from './ssh.ts';
-
-/** As whom the commands on a host run. */
-export interface Rights {
-	readonly usesSudo: boolean;
-	/** What sudo said, if they do not run as root. */
-	readonly refusal?: string | undefined;
-}
+import { readSshSettings } from './ssh-settings.ts';
+import { connectionLost, inWords, loginFailure, startOnHost, UnknownKeyError, type SshProcess } from './ssh.ts';
+import { startShell, type Dialog, type Rights } from './start-shell.ts';
 
 /**
  * One login with one `ssh`, in which many commands and connections run at once. It needs neither connection sharing nor port
@@ -22,6 +19,7 @@ export interface Rights {
 export class HostSession {
 	readonly host: SshHost;
 	readonly #secrets: HostSecrets | undefined;
+	readonly #answers: LoginAnswers;
 	readonly #id = randomBytes(6).toString('hex');
 	readonly #channels = new Map<number, Channel>();
 	readonly #pausing = new Set<Channel>();
@@ -40,16 +38,16 @@ export class HostSession {
 	};
 	#login: Promise<Rights> | undefined;
 	#child: SshProcess | undefined;
-	#rights: Rights = { usesSudo: false };
 	#hasBash = false;
 	#count = 0;
 	#lost: Error | undefined;
 	#heardAt = 0;
 	#roundTripMs = Infinity;
 
-	constructor(host: SshHost, secrets?: HostSecrets) {
+	constructor(host: SshHost, secrets?: HostSecrets, answers = new LoginAnswers()) {
 		this.host = host;
 		this.#secrets = secrets;
+		this.#answers = answers;
 	}
 
 	/** The time that the network path to the host adds to each request; 0 before the first command. */
@@ -142,66 +140,96 @@ export class HostSession {
 		signal.throwIfAborted();
 		const abort = (): void => this.close();
 		signal.addEventListener('abort', abort);
-		const prompts = await answerPrompts(this.#secrets, join(stateFolder(), 'ssh'));
 		try {
-			this.#child = await startOnHost(this.host, sessionCommand(this.#id), this.#closing.signal, prompts);
-			await this.#follow(this.#child, prompts);
-			return this.#rights;
+			return await this.#connect().catch((error: unknown) => this.#askForKey(error));
 		} catch (error) {
 			this.close();
 			throw inWords(error, this.host);
 		} finally {
 			signal.removeEventListener('abort', abort);
+		}
+	}
+
+	/** Lets `ssh` ask, and so add the key to its own file, unless the user's configuration forbids that. */
+	async #askForKey(error: unknown): Promise<Rights> {
+		const { signal } = this.#closing;
+		const ask = error instanceof UnknownKeyError ? await this.#answers.findKeyQuestion(signal) : undefined;
+		if (!ask || /^stricthostkeychecking (?:true|yes)$/m.test(await readSshSettings(this.host, signal))) {
+			throw error;
+		}
+		return this.#connect(ask);
+	}
+
+	async #connect(askToTrust?: (key: HostKey) => Promise<boolean>): Promise<Rights> {
+		const { signal } = this.#closing;
+		const prompts = await answerPrompts(this.#secrets, join(stateFolder(), 'ssh'), askToTrust);
+		try {
+			this.#child = await startOnHost(this.host, sessionCommand(this.#id), signal, prompts);
+			const dialog = this.#follow(this.#child, prompts);
+			const rights = await startShell(this.host, dialog, this.#answers, signal);
+			dialog.send(sessionScript(this.#id));
+			this.#hasBash = (await dialog.next()).content === 'bash';
+			return rights;
+		} finally {
 			await prompts.forget();
 		}
 	}
 
-	/** Hands each line to its channel. Resolves when the shell is ready. */
-	#follow(child: SshProcess, prompts: Prompts): Promise<void> {
+	/** Hands each line to its channel. Those of channel 0 belong to the start of the session. */
+	#follow(child: SshProcess, prompts: Prompts): Dialog {
 		const format = new RegExp(`${this.#id} (\\d+) (\\w+) ?(.*)$`, 's');
+		const reports: { kind: string; content: string }[] = [];
 		let [rest, greeting, stderr] = ['', '', ''];
-		return new Promise((resolve, reject) => {
-			const end = (beforeLogin: Error): void => {
-				reject(beforeLogin);
+		let isReady = false;
+		let failure: Error | undefined;
+		let wake = (): void => undefined;
+		const end = (beforeLogin: Error): void => {
+			failure ??= beforeLogin;
+			wake();
+			if (isReady) {
 				this.#lost ??= connectionLost(this.host, stderr);
 				this.#channels.forEach(channel => channel.close(this.#lost));
-				// A shared connection holds these streams, so they stay open after `ssh` was killed.
-				[child.stdin, child.stdout, child.stderr].forEach(stream => stream.destroy());
-			};
-			child.on('error', end);
-			child.once('close', exit => end(loginFailure(this.host, exit, `${greeting}\n${rest}`, stderr, prompts)));
-			child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = `${stderr}${text}`.slice(-maxText)));
-			child.stdout.setEncoding('utf8').on('data', (text: string) => {
-				this.#heardAt = Date.now();
-				const lines = `${rest}${text}`.split('\n');
-				rest = lines.pop()?.slice(-maxText) ?? '';
-				for (const line of lines) {
-					const [, number, kind, content = ''] = format.exec(line) ?? [];
-					if (kind === undefined) {
-						greeting = line.trim() || greeting;
-					} else if (kind === 'ready') {
-						this.#hasBash = content === 'bash';
-						stderr = '';
-						resolve();
-					} else {
-						this.#receive(Number(number), kind, content);
-					}
+			}
+			// A shared connection holds these streams, so they stay open after `ssh` was killed.
+			[child.stdin, child.stdout, child.stderr].forEach(stream => stream.destroy());
+		};
+		const receive = (line: string): void => {
+			const [, number, kind, content = ''] = format.exec(line) ?? [];
+			if (kind === undefined) {
+				greeting = line.trim() || greeting;
+			} else if (number === '0') {
+				isReady = kind === 'ready';
+				stderr = isReady ? '' : stderr;
+				reports.push({ kind, content });
+				wake();
+			} else {
+				this.#channels.get(Number(number))?.receive(kind, content);
+				if (kind === 'end') {
+					this.#channels.delete(Number(number));
 				}
-			});
+			}
+		};
+		child.on('error', end);
+		child.once('close', exit => end(loginFailure(this.host, exit, `${greeting}\n${rest}`, stderr, prompts)));
+		child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = `${stderr}${text}`.slice(-maxText)));
+		child.stdout.setEncoding('utf8').on('data', (text: string) => {
+			this.#heardAt = Date.now();
+			const lines = `${rest}${text}`.split('\n');
+			rest = lines.pop()?.slice(-maxText) ?? '';
+			lines.forEach(receive);
 		});
-	}
-
-	#receive(number: number, kind: string, content: string): void {
-		if (kind === 'refused') {
-			this.#rights = { usesSudo: false, refusal: content };
-		} else if (kind === 'shell') {
-			this.#rights = { ...this.#rights, usesSudo: content === 'sudo' };
-			this.#wire.send(sessionScript(this.#id));
-		} else {
-			this.#channels.get(number)?.receive(kind, content);
-		}
-		if (kind === 'end') {
-			this.#channels.delete(number);
-		}
+		const next: Dialog['next'] = async () => {
+			for (;;) {
+				const report = reports.shift();
+				if (report) {
+					return report;
+				}
+				if (failure) {
+					throw failure;
+				}
+				await new Promise<void>(resolve => (wake = resolve));
+			}
+		};
+		return { next, send: this.#wire.send };
 	}
 }

@@ -1,18 +1,20 @@
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { startProgram } from '../../base/node/start-program.ts';
+import type { Prompts } from './askpass.ts';
 import type { SshHost } from './ssh-host.ts';
 
 /** The arguments of `ssh` before the command. */
-export async function sshArguments(host: SshHost, isAnswering: boolean, signal: AbortSignal): Promise<string[]> {
-	return [...(await sessionOptions(signal)), ...optionsOf(host, isAnswering)];
+export async function sshArguments(host: SshHost, prompts: Prompts, signal: AbortSignal): Promise<string[]> {
+	return [...(await sessionOptions(signal)), ...optionsOf(host, prompts)];
 }
 
-function optionsOf(host: SshHost, isAnswering: boolean): string[] {
+function optionsOf(host: SshHost, { isAnswering, asksForKey }: Prompts): string[] {
 	const options = {
-		BatchMode: isAnswering ? 'no' : 'yes',
-		StrictHostKeyChecking: 'yes',
-		NumberOfPasswordPrompts: '1',
+		BatchMode: isAnswering || asksForKey ? 'no' : 'yes',
+		StrictHostKeyChecking: asksForKey ? 'ask' : 'yes',
+		// Without an answer, ssh would send an empty password.
+		NumberOfPasswordPrompts: asksForKey && !isAnswering ? '0' : '1',
 		ConnectTimeout: '10',
 		ServerAliveInterval: '5',
 		ServerAliveCountMax: '3',

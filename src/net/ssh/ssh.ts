@@ -20,17 +20,22 @@ export class RefusedError extends UnreachableError {}
 /** The host has rejected the user, the key or the password. */
 export class DeniedError extends ExpectedError {}
 
+/** The login has worked, but sudo or the account runs no command. */
+export class NotRunError extends ExpectedError {}
+
+export class UnknownKeyError extends ExpectedError {}
+
 /** Exit code of `ssh` itself. */
 const sshFailed = 255;
 
-/** Starts the system's `ssh` with a command. It rejects unknown and changed host keys. Login scripts can add to its output. */
+/** Starts the system's `ssh` with a command. It rejects a changed host key, and an unknown one unless `prompts` asks. Login scripts can add to its output. */
 export async function startOnHost(
 	host: SshHost,
 	argv: readonly string[],
 	signal: AbortSignal,
 	prompts: Prompts,
 ): Promise<SshProcess> {
-	const options = await sshArguments(host, prompts.isAnswering, signal);
+	const options = await sshArguments(host, prompts, signal);
 	// `ssh` can be a script that starts the real one, so the process ID counts only where it is needed.
 	const mayJump = prompts.isAnswering && !isDirect(await readSshSettings(host, signal));
 	const child = startProgram('ssh', [...options, loginCommand], {
@@ -82,23 +87,27 @@ export function loginFailure(
 			),
 		);
 	}
-	return sshFailure(host, stderr);
+	return sshFailure(host, stderr, prompts);
 }
 
 /** The login succeeded, but sudo refused, or the account runs no commands. */
 function notRun({ name }: SshHost, stdout: string, stderr: string): ExpectedError {
 	const refusal = /^.*\bsudo(?:ers)?\b.*$/gm;
 	const sudo = stderr.match(refusal)?.at(-1);
-	return new ExpectedError(
+	return new NotRunError(
 		sudo === undefined
 			? t('{0}: the login did not run the command: {1}', name, lastLineOf(stderr) || lastLineOf(stdout))
-			: t('{0}: permission denied. Log in as root, or allow sudo without a password. {1}', name, lastLineOf(sudo)),
+			: describeDenial(name, lastLineOf(sudo)),
 	);
 }
 
-function sshFailure({ name, destination }: SshHost, stderr: string): ExpectedError {
+export function describeDenial(name: string, ofSudo: string): string {
+	return t('{0}: permission denied. Log in as root, or as a user with sudo. {1}', name, ofSudo);
+}
+
+function sshFailure({ name, destination }: SshHost, stderr: string, prompts: Prompts): ExpectedError {
 	const last = lastLineOf(stderr);
-	if (/REMOTE HOST IDENTIFICATION HAS CHANGED/.test(stderr)) {
+	if (/REMOTE HOST IDENTIFICATION HAS CHANGED/.test(stderr) || prompts.knowsOtherKey()) {
 		return new ExpectedError(
 			t(
 				'{0}: the SSH host key has changed. This can be a man-in-the-middle attack: find the cause before you remove the old key from known_hosts.',
@@ -107,7 +116,7 @@ function sshFailure({ name, destination }: SshHost, stderr: string): ExpectedErr
 		);
 	}
 	if (/host key is known|Host key verification failed/.test(stderr)) {
-		return new ExpectedError(
+		return new UnknownKeyError(
 			t('{0}: the SSH host key is unknown. Connect once manually (ssh {1}) and verify the key.', name, destination),
 		);
 	}

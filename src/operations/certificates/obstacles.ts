@@ -34,7 +34,7 @@ function obstacleOn(node: SurveyedNode): string | undefined {
 	if (!node.isRoot) {
 		return forFrontEnd({
 			commandLine: t('Run this command as root on a node, or name the nodes with --ssh.'),
-			editor: t('Log in as root, or as a user who can run sudo without a password.'),
+			editor: t('Log in as root, or as a user who can run sudo.'),
 		});
 	}
 	if (role === 'none') {

@@ -10,7 +10,7 @@ type Draft = Readonly<Record<keyof Login, string>>;
 export async function askLogin(title: string, before: Login = {}): Promise<Login | undefined> {
 	const steps = [
 		step('user', {
-			prompt: t('SSH user: root, or a user with sudo without a password. Leave empty to use your SSH configuration.'),
+			prompt: t('SSH user: root, or a user with sudo. Leave empty to use your SSH configuration.'),
 			problem: text => (text === '' || isUserName(text) ? undefined : t('Not a valid user name.')),
 		}),
 		step('port', {

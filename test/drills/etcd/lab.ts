@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Activity, Lab } from '../drill.ts';
-import { Machines } from '../machines.ts';
+import { Machines, type Login } from '../machines.ts';
 import type { Random } from '../random.ts';
 import { collect } from './accesses.ts';
 import { runCanaries, writeKeptData } from './canaries.ts';
@@ -12,8 +12,12 @@ import { chooseShape, describeShape } from './shape.ts';
 import { listTargets, programPath } from './targets.ts';
 
 /** A healthy cluster of etcd under systemd, with its data and its application. */
-export async function startEtcdLab(random: Random, shape = chooseShape(random)): Promise<Lab & { machines: Machines }> {
-	const machines = new Machines();
+export async function startEtcdLab(
+	random: Random,
+	shape = chooseShape(random),
+	login: Login = 'sudo',
+): Promise<Lab & { machines: Machines }> {
+	const machines = new Machines({ login });
 	try {
 		const cluster = await installCluster(machines, shape);
 		const harmless = await makeHarmlessChanges(cluster, random);
@@ -25,7 +29,7 @@ export async function startEtcdLab(random: Random, shape = chooseShape(random)):
 		await writeKeptData(cluster);
 		startClient(cluster, { writers: 1, pauseMs: 250 });
 		return {
-			shape: describeShape(shape),
+			shape: `${describeShape(shape)}, ${login}`,
 			machines,
 			hosts: cluster.hosts,
 			harmless,

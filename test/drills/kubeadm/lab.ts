@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Activity, Lab } from '../drill.ts';
-import { Machines } from '../machines.ts';
+import { Machines, type Login } from '../machines.ts';
 import type { Random } from '../random.ts';
 import { whileStopped } from '../targets/service.ts';
 import { collect, timeout } from './accesses.ts';
@@ -14,15 +14,19 @@ import { deployments, openShop, shop } from './shop.ts';
 import { listTargets } from './targets.ts';
 
 /** A healthy cluster of kubeadm with one or three control planes, a worker, the add-ons and a shop. */
-export async function startKubeadmLab(random: Random, size = random.pick([1, 1, 1, 1, 3])): Promise<Lab> {
-	const machines = new Machines({ deadlineSeconds: 240, usesCgroupV1: true });
+export async function startKubeadmLab(
+	random: Random,
+	size = random.pick([1, 1, 1, 1, 3]),
+	login: Login = 'sudo',
+): Promise<Lab> {
+	const machines = new Machines({ deadlineSeconds: 240, usesCgroupV1: true, login });
 	try {
 		const nodes = await bootNodes(machines, size);
 		const finishHarmlessChanges = await prepareHarmlessChanges(nodes, random);
 		const cluster = await installCluster(nodes);
 		await openShop(cluster);
 		return {
-			shape: `Kubernetes ${nodes.installed.version}, ${size > 1 ? `${size} control planes` : 'one control plane'}, a worker`,
+			shape: `Kubernetes ${nodes.installed.version}, ${size > 1 ? `${size} control planes` : 'one control plane'}, a worker, ${login}`,
 			hosts: cluster.hosts,
 			harmless: await finishHarmlessChanges(cluster),
 			weights: { object: 5, default: 2, data: 1 },

@@ -47,16 +47,15 @@ export async function logInToNode(
 			{ next: 'check-nodes' },
 		);
 	}
-	if (!machine.state.isRoot) {
-		throw new ExpectedError(
-			t('Changing {0} requires root. Log in as root, or allow sudo without a password, and diagnose again.', name),
-			{ next: 'check-nodes' },
-		);
-	}
 	// Hosts at one address differ only in their port.
 	const isAmbiguous = logins.some(other => other !== login && other.ssh.name === login.ssh.name);
 	const given = isAmbiguous ? { ...login.ssh, name } : login.ssh;
 	const shell = await openRootShell(given, { secrets: login.secrets, signal });
+	if (!machine.state.isRoot) {
+		throw new ExpectedError(t('{0} was diagnosed without root, so Quorum does not change it. Diagnose again.', name), {
+			next: 'check-nodes',
+		});
+	}
 	return { machine, ssh: shell.host, shell, login: { ...login, ssh: shell.host } };
 }
 
@@ -68,7 +67,7 @@ function logInHere(machine: Machine, signal: AbortSignal): NodeLogin {
 			forFrontEnd({
 				commandLine: t('Changing this node requires root. Run the command again with sudo.'),
 				editor: t(
-					'Changing this node requires root, and VS Code runs as another user. Check the node over SSH instead, with a login that can use sudo without a password.',
+					'Changing this node requires root, and VS Code runs as another user. Check the node over SSH instead, with a login that can use sudo.',
 				),
 			}),
 			{ next: 'check-nodes' },
