@@ -58,7 +58,7 @@ export const tagged = '@integration|@release';
 
 const oneEtcd = { etcd: [defaultEtcdVersion] };
 const allEtcd = { etcd: allEtcdVersions };
-const servers = { ...allEtcd, kubernetes: true, sshd: true };
+const servers = { ...allEtcd, kubernetes: true, sshd: true, podman: true };
 const browser = { vscode: true, chromium: true };
 const window = { ...servers, ...browser };
 

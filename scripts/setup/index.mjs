@@ -15,6 +15,7 @@ import { ensureKubernetes } from './kubernetes.mjs';
 import { ensureNamespaces } from './namespaces.mjs';
 import { ensureNodeModules } from './node-modules.mjs';
 import { ensureRegistry } from './registry.mjs';
+import { ensurePodman } from './podman.mjs';
 import { ensureSshd } from './sshd.mjs';
 import { ensureStrace } from './strace.mjs';
 import { ensureWine } from './wine.mjs';
@@ -118,6 +119,7 @@ export async function setUp({
 	drillNodes = false,
 	upgradeNodes = false,
 	sshd = false,
+	podman = false,
 	wine = false,
 	boringSsl = false,
 	cluster = false,
@@ -142,6 +144,7 @@ export async function setUp({
 			: []),
 		...(chromium ? [step('Chromium', ensureChromium)] : []),
 		...(sshd ? [step('sshd', ensureSshd)] : []),
+		...(podman ? [step('podman', ensurePodman)] : []),
 		...(strace ? [step('strace', ensureStrace)] : []),
 		...(drills ? [step('tools of the drills', ensureDrillTools)] : []),
 		...(upgradeNodes

@@ -1,6 +1,6 @@
 import { powerShellCommand } from '../../base/shell/local-command.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import { sshWords } from '../../net/ssh/ssh-command.ts';
+import { commandThrough, sshWords } from '../../net/ssh/ssh-command.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 
 export type ShellKind = 'posix' | 'powershell';
@@ -30,8 +30,7 @@ export function writeTerminalLine(command: string, shell: ShellKind, host?: SshH
 	if (line === undefined) {
 		return undefined;
 	}
-	// With a terminal, sudo can ask for a password.
-	const whole = host ? shellCommand([...sshWords(host, '-t'), writeRemoteCommand(line, host)]) : line;
+	const whole = host ? shellCommand(writeOnHost(line, host)) : line;
 	return toOneLine((shell === 'powershell' ? powerShellCommand(whole) : whole) ?? '');
 }
 
@@ -41,7 +40,9 @@ export function inNewShell(line: string): string[] {
 	return [...(variables.size > 0 ? ['env', ...variables] : []), 'sh', '-c', line];
 }
 
-function writeRemoteCommand(line: string, { sudo }: SshHost): string {
-	const call = oneCall.test(line) ? line : shellCommand(inNewShell(line));
-	return sudo ? `sudo ${call}` : call;
+function writeOnHost(line: string, host: SshHost): string[] {
+	// The login shell of ssh takes a plain call as it is, which is easier to read.
+	return host.runtime === undefined && oneCall.test(line)
+		? [...sshWords(host, '-t'), host.sudo ? `sudo ${line}` : line]
+		: commandThrough(host, inNewShell(line), true);
 }

@@ -112,6 +112,6 @@ export function layerOf({ component }: Pick<HostComponent, 'component'>): Layer 
 /** The names and addresses of a host. */
 export function listOwnNames(host: HostReply): string[] {
 	const { hostname, nodeName, addresses = [] } = 'state' in host ? host.state : {};
-	const login = host.destination?.replace(/^.*@/, '');
+	const login = host.destination?.replace(/^.*@|^(?:docker|podman):\/\//, '');
 	return [host.name, login, hostname, nodeName, ...addresses].filter(name => name !== undefined);
 }

@@ -1,5 +1,5 @@
 import { LoginAnswers } from '../ssh/login-answers.ts';
-import { sshWords } from '../ssh/ssh-command.ts';
+import { commandThrough } from '../ssh/ssh-command.ts';
 import type { HostSecrets, SshHost } from '../ssh/ssh-host.ts';
 import { Tunnel, type TunnelSession } from '../ssh/tunnel.ts';
 import type { HostRoute } from './host-route.ts';
@@ -41,7 +41,7 @@ function findShared(
 	secrets: HostSecrets | undefined,
 	answers: LoginAnswers,
 ): KeptSession {
-	const key = JSON.stringify([sshWords(host), secrets?.password, secrets?.passphrase]);
+	const key = JSON.stringify([commandThrough({ ...host, sudo: false }, []), secrets?.password, secrets?.passphrase]);
 	const session = sessions.get(key) ?? new KeptSession(host, secrets, answers);
 	sessions.set(key, session);
 	return session;

@@ -12,7 +12,13 @@ export function sshWords(
 	return ['ssh', ...options, ...login, '--', destination];
 }
 
-/** The command that the user runs on this machine, so that `argv` runs as root on the host. */
-export function commandThrough(host: SshHost, argv: readonly string[]): string[] {
-	return host.isLocal ? [...argv] : [...sshWords(host), shellCommand(host.sudo ? ['sudo', ...argv] : argv)];
+/** The command on this machine that runs `argv` as root on the host. With a terminal, sudo can ask for a password. */
+export function commandThrough(host: SshHost, argv: readonly string[], hasTerminal = false): string[] {
+	if (host.isLocal) {
+		return [...argv];
+	}
+	if (host.runtime !== undefined) {
+		return [host.runtime, 'exec', hasTerminal ? '-it' : '-i', '--user=0', host.destination, ...argv];
+	}
+	return [...sshWords(host, ...(hasTerminal ? ['-t'] : [])), shellCommand(host.sudo ? ['sudo', ...argv] : argv)];
 }

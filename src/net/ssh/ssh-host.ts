@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { SshHost } from './ssh-host-shape.ts';
+import { containerRuntimes, type SshHost } from './ssh-host-shape.ts';
 
 export type { SshHost } from './ssh-host-shape.ts';
 
@@ -15,8 +15,11 @@ export function localHost(name: string): SshHost {
 	return { name, destination: name, sudo: false, isLocal: true };
 }
 
-/** What follows `ssh`, and `quorum diagnose --ssh`. */
-export function destinationOf({ destination, user, port }: SshHost): string {
+/** What follows `quorum diagnose --ssh`. */
+export function destinationOf({ destination, user, port, runtime }: SshHost): string {
+	if (runtime !== undefined) {
+		return `${runtime}://${destination}`;
+	}
 	const login = user === undefined ? '' : `${user}@`;
 	if (port === undefined) {
 		return `${login}${destination}`;
@@ -28,8 +31,13 @@ export function isUserName(text: string): boolean {
 	return /^\w[\w.@+\\-]*$/.test(text);
 }
 
-/** Parses `[ssh://][USER@]HOST[:PORT]`. An IPv6 address with a port is in brackets. Throws `ExpectedError`. */
+/** Parses `[ssh://][USER@]HOST[:PORT]` or `RUNTIME://CONTAINER`. An IPv6 address with a port is in brackets. Throws `ExpectedError`. */
 export function parseDestination(text: string, configFile?: string): SshHost {
+	const [, scheme, container] = /^(\w+):\/\/([a-z\d][\w.-]*)$/i.exec(text) ?? [];
+	const runtime = containerRuntimes.find(each => each === scheme);
+	if (runtime !== undefined && container !== undefined) {
+		return { name: container, destination: container, runtime, sudo: false };
+	}
 	const bare = text.replace(/^ssh:\/\//, '');
 	const at = bare.lastIndexOf('@');
 	const [user, place] = at < 0 ? [undefined, bare] : [bare.slice(0, at), bare.slice(at + 1)];

@@ -5,6 +5,7 @@ import { startProgram } from '../../base/node/start-program.ts';
 import { lastLineOf } from '../route/command.ts';
 import type { Prompts } from './askpass.ts';
 import { commandLine, loginCommand } from './login-command.ts';
+import { commandThrough } from './ssh-command.ts';
 import type { SshHost } from './ssh-host.ts';
 import { sshArguments } from './ssh-options.ts';
 import { isDirect, readSshSettings } from './ssh-settings.ts';
@@ -28,13 +29,26 @@ export class UnknownKeyError extends ExpectedError {}
 /** Exit code of `ssh` itself. */
 const sshFailed = 255;
 
-/** Starts the system's `ssh` with a command. It rejects a changed host key, and an unknown one unless `prompts` asks. Login scripts can add to its output. */
+/** Starts a command on a host. The system's `ssh` rejects a changed host key, and an unknown one unless `prompts` asks. Login scripts can add to its output. */
 export async function startOnHost(
 	host: SshHost,
 	argv: readonly string[],
 	signal: AbortSignal,
 	prompts: Prompts,
 ): Promise<SshProcess> {
+	const child = host.runtime === undefined ? await startSsh(host, signal, prompts) : startInContainer(host, signal);
+	// If the program does not read its input, its exit tells why.
+	child.stdin.on('error', () => child.stdin.destroy());
+	child.stdin.write(commandLine(argv));
+	return child;
+}
+
+function startInContainer(host: SshHost, signal: AbortSignal): SshProcess {
+	const [program = '', ...args] = commandThrough(host, ['sh', '-c', loginCommand]);
+	return startProgram(program, args, { stdio: ['pipe', 'pipe', 'pipe'], signal });
+}
+
+async function startSsh(host: SshHost, signal: AbortSignal, prompts: Prompts): Promise<SshProcess> {
 	const options = await sshArguments(host, prompts, signal);
 	// `ssh` can be a script that starts the real one, so the process ID counts only where it is needed.
 	const mayJump = prompts.isAnswering && !isDirect(await readSshSettings(host, signal));
@@ -46,13 +60,10 @@ export async function startOnHost(
 	if (mayJump) {
 		prompts.restrictTo(child.pid);
 	}
-	// If ssh does not read its input, its exit tells why.
-	child.stdin.on('error', () => child.stdin.destroy());
-	child.stdin.write(commandLine(argv));
 	return child;
 }
 
-export function inWords(error: unknown, { name }: SshHost): unknown {
+export function inWords(error: unknown, { name, runtime }: SshHost): unknown {
 	if (!(error instanceof Error) || error instanceof ExpectedError) {
 		return error;
 	}
@@ -60,7 +71,11 @@ export function inWords(error: unknown, { name }: SshHost): unknown {
 		return new ExpectedError(t('{0}: the command timed out.', name));
 	}
 	return 'code' in error && error.code === 'ENOENT'
-		? new ExpectedError(t('The ssh command was not found. Install OpenSSH.'))
+		? new ExpectedError(
+				runtime === undefined
+					? t('The ssh command was not found. Install OpenSSH.')
+					: t('The {0} command was not found.', runtime),
+			)
 		: error;
 }
 
@@ -76,6 +91,10 @@ export function loginFailure(
 	stderr: string,
 	prompts: Prompts,
 ): ExpectedError {
+	if (host.runtime !== undefined) {
+		// The runtime can fail while its container runs, so this is no `UnreachableError`.
+		return new ExpectedError(t('{0} is not reachable: {1}', host.name, lastLineOf(stderr) || lastLineOf(stdout)));
+	}
 	if ((exit ?? sshFailed) !== sshFailed) {
 		return notRun(host, stdout, stderr);
 	}
