@@ -1,6 +1,6 @@
 import type { FileChange } from '../../model/changes/file-change.ts';
 import { locateLine, type Location } from '../../model/finding.ts';
-import { hostFileName } from '../../model/host.ts';
+import { hostFileName, type HostComponent } from '../../model/host.ts';
 import { discardsData } from '../../procedures/intent.ts';
 import { needsOf } from '../analysis/condition.ts';
 import { explainLastRun } from '../analysis/last-log.ts';
@@ -39,10 +39,23 @@ export function withKnownEdit(explanation: HostExplanation, knowledge: Knowledge
 				steps: stepsOfFileChange(change, one, machine),
 				location: locateEdit(change, machine, location),
 				needsReplacement: false,
+				...(one === root && isNamedBy(lastError, change, root, machine, knowledge) && { isConfirmed: true }),
 			};
 		}
 	}
 	return explanation;
+}
+
+/** Whether the error with which the component exits leads to this edit alone: it names the setting or its value. */
+function isNamedBy(
+	error: string | undefined,
+	change: FileChange,
+	one: HostComponent,
+	machine: Machine,
+	knowledge: Knowledge,
+): boolean {
+	const named = error && proposeEdit(one, machine, { errors: [error], reason: 'other' }, knowledge);
+	return JSON.stringify(named) === JSON.stringify(change);
 }
 
 function classify({ id, steps, isQuote, isSymptom }: HostExplanation): Failure['reason'] {
