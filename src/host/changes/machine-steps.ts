@@ -48,9 +48,12 @@ function writeServiceStep(change: ServiceChange, machine: Machine): Step {
 		const [restart] = one.supervisor === 'service' ? startAgain(one, machine) : endPod(one, machine);
 		return restart ?? restartMember(one, machine);
 	}
-	// These are ready only once their cluster has quorum.
-	const waiting = ['etcd', 'k3s', 'rke2'].includes(one.component) ? ['--no-block'] : [];
-	const text = t('Start {0}, unless it was stopped for maintenance or a recovery.', unit);
+	const isMember = ['etcd', 'k3s', 'rke2'].includes(one.component);
+	// A member is ready only once its cluster has quorum.
+	const waiting = isMember ? ['--no-block'] : [];
+	const text = isMember
+		? t('Start {0}, unless it was stopped for maintenance, for a recovery, or because its data is damaged.', unit)
+		: t('Start {0}, unless it was stopped for maintenance or a recovery.', unit);
 	return starting(run(machine, text, ...commands, ['systemctl', 'start', ...waiting, unit]));
 }
 

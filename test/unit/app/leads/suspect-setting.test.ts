@@ -24,6 +24,7 @@ describe('A setting that differs', function () {
 		const [cause] = judgeRecorded('etcd-3-021/ssh').causes;
 		assert.deepEqual([cause.location.line, hasSuspect(cause)], [6, false]);
 		assert.doesNotMatch(JSON.stringify(cause.steps), /http:/);
+		assert.ok(cause.evidence.some(line => line.includes('http://10.78.0.11:2380')));
 	});
 
 	it('is no suspect if it cannot produce the error', () => {
