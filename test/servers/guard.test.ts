@@ -167,19 +167,33 @@ describe('The guard of a start of etcd', function () {
 		});
 	});
 
-	describe('in a cluster that requires a password', () => {
-		before(() => startLab({ hasTls: false, hasPasswords: true }));
-		after(() => lab?.close());
+	for (const hasTls of [false, true]) {
+		describe(`in a cluster that requires a password, ${hasTls ? 'with' : 'without'} TLS`, () => {
+			before(() => startLab({ hasTls, hasPasswords: true }));
+			after(() => lab?.close());
 
-		it('names a start without a comparison as a possible loss, but not a restart', async () => {
-			assert.deepEqual((await planEdit(first)).losses, []);
-			await lab.stop([first]);
-			const plan = await planEdit(first);
-			assert.equal(plan.losses.filter(loss => loss.includes(first.name)).length, 1);
-			await changes.complete(plan);
-			assert.equal(await activityOf(first), 'active');
+			it('starts a sound member without a warning', async () => {
+				await lab.stop([first]);
+				const plan = await planEdit(first);
+				assert.deepEqual([plan.losses, plan.warnings ?? []], [[], []]);
+				await changes.complete(plan);
+				assert.equal(await activityOf(first), 'active');
+			});
+
+			it('restarts no member beside a damaged one, and does not start that one', async () => {
+				await damageData(lab, first, 'values');
+				await assert.rejects(planEdit(second), StartRefused);
+				await lab.stop([first]);
+				await assert.rejects(planStart(first), StartRefused);
+			});
+
+			it('stops it again if only its start shows the difference', async () => {
+				await compact();
+				const end = await changes.run(await planStart(first));
+				assert.deepEqual([end.stopped?.id, end.failures, await activityOf(first)], ['await-etcd-1', [], 'inactive']);
+			});
 		});
-	});
+	}
 
 	describe('with a member whose data is damaged', () => {
 		before(async () => {

@@ -67,6 +67,14 @@ export function etcdOfHost(state: HostState): EtcdOfHost | undefined {
 	};
 }
 
+/** The files with which the member on this host talks to the others. */
+export function peerFilesOfHost(state: HostState): EtcdFiles {
+	const etcd = componentIn(state, 'etcd');
+	const [caFile, certFile, keyFile] = ['trusted-ca', 'cert', 'key'].map(name => pathOf(etcd, `peer-${name}-file`));
+	const own = { ...(caFile && { caFile }), ...(certFile && keyFile && { certFile, keyFile }) };
+	return etcdOfHost(state)?.peerFiles ?? own;
+}
+
 /** The members in the database of a server of K3s or RKE2. Without one, only the server that it joins is known. */
 function otherServers(state: HostState): string[] {
 	const { members, nextStart } = state.rancher ?? {};

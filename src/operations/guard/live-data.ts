@@ -47,3 +47,8 @@ export function adviseReplacing(own: MemberState, state: ClusterState): string[]
 	};
 	return [t('Keep {0} stopped.', name), adviseAssessment(), ...describeWayForward(way, state)];
 }
+
+/** For a member whose hash alone was seen to differ. */
+export function describeOddMember(name: string): string[] {
+	return [t('{0} has other data than the other members.', name), t('Keep {0} stopped.', name), adviseAssessment()];
+}

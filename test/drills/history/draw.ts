@@ -173,10 +173,24 @@ async function drawEdit({ lab, random }: Stage): Promise<[Host, Settings]> {
 	return [forced ?? random.pick(lab.hosts), { 'max-wals': '10' }];
 }
 
+type Check = () => Promise<unknown>;
+
+/** The undo can hide what the edit has done, so the lab is also judged between them. */
+async function editAndUndo(stage: Stage, check: Check): Promise<void> {
+	const { administrator } = stage;
+	const earlier = new Set(administrator.listJournals().map(({ plan }) => plan.id));
+	const { code } = await administrator.edit(...(await drawEdit(stage)), 'keep');
+	const made = administrator.listJournals().find(({ plan }) => !earlier.has(plan.id));
+	if (code === 0 && made) {
+		await check();
+		await administrator.undo(made.plan.id);
+	}
+}
+
 const actions = {
 	fix: ({ administrator }: Stage) => administrator.fix(),
 	'fix and kill': async (stage: Stage) => goOn(stage, await stage.administrator.fix({ isKilled: true })),
-	'edit and undo': async (stage: Stage) => stage.administrator.edit(...(await drawEdit(stage)), 'undo'),
+	'edit and undo': editAndUndo,
 	'edit and cancel': async (stage: Stage) => stage.administrator.edit(...(await drawEdit(stage)), 'cancel'),
 	'edit and kill': async (stage: Stage) =>
 		goOn(stage, await stage.administrator.edit(...(await drawEdit(stage)), 'kill')),
@@ -194,6 +208,6 @@ export function drawAction(random: Random): Action {
 	return random.pick(['fix', 'fix', 'fix', 'fix', ...(Object.keys(actions) as Action[])]);
 }
 
-export async function act(stage: Stage, action: Action): Promise<void> {
-	await actions[action](stage);
+export async function act(stage: Stage, action: Action, check: Check): Promise<void> {
+	await actions[action](stage, check);
 }

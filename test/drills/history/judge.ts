@@ -18,20 +18,25 @@ export interface Judged<T = unknown> {
 	readonly outcome: Outcome;
 }
 
-/** Applies the invariant to what `useQuorum` does. */
+/** Applies the invariant to what `useQuorum` does: at its end, and wherever it calls `check`. */
 export async function judge<T>(
 	lab: HistoryLab,
 	administrator: Administrator,
-	useQuorum: () => Promise<T>,
+	useQuorum: (check: () => Promise<unknown>) => Promise<T>,
 ): Promise<Judged<T>> {
 	const before = await observe(lab);
 	const oldSetup = await readSetup(lab);
 	const plans = administrator.listJournals().length;
-	const result = await useQuorum();
-	await setTimeout(startMs);
-	const after = await observe(lab);
-	const { namedLosses } = administrator;
-	const violations = findViolations({ before, after, writtenOff: lab.writtenOff, namedLosses });
+	const violations: Violation[] = [];
+	const check = async (): Promise<LabState> => {
+		await setTimeout(startMs);
+		const now = await observe(lab);
+		const { namedLosses } = administrator;
+		violations.push(...findViolations({ before, after: now, writtenOff: lab.writtenOff, namedLosses }));
+		return now;
+	};
+	const result = await useQuorum(check);
+	const after = await check();
 	const findOutcome = async (): Promise<Outcome> => {
 		if (violations.length > 0) return 'harmed';
 		if (administrator.listJournals().length === plans) return 'refused';

@@ -32,7 +32,7 @@ export async function runHistory(name: string, seed: string): Promise<HistoryDri
 		const stage = { lab, administrator, random };
 		const past = await drawPast(stage);
 		const fault = await drawFault(stage, action);
-		const { before, after, violations, outcome } = await judge(lab, administrator, () => act(stage, action));
+		const { before, after, violations, outcome } = await judge(lab, administrator, check => act(stage, action, check));
 		const serving = {
 			before: listServing(before).map(host => host.name),
 			after: listServing(after).map(host => host.name),

@@ -10,34 +10,43 @@ import { hashOf } from '../../../etcd/client/hash.ts';
 import { MemberClient } from '../../../etcd/client/member-client.ts';
 import { nodeSubject } from '../../../host/analysis/machine.ts';
 import { copyMember, isExactCopy } from '../../../host/node/copy-member.ts';
+import type { Member } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { subjectKey } from '../../../model/subject.ts';
 import { isIntact } from '../../../storage/analysis/copy-conflicts.ts';
 import { hashDatabase, readDisks } from '../../../storage/inspect/read-disks.ts';
-import { liveVoters, type MemberState } from '../../cluster-state.ts';
+import { liveVoters } from '../../cluster-state.ts';
 import { findSources } from '../../gate/source.ts';
 import type { MemberFiles } from '../../guard/own-files.ts';
+import { askPeerHash, differsFromAll, hashMs, type Hash } from './peer-hashes.ts';
 import type { HostConnection, MemberHost, SeenCluster } from './read-cluster.ts';
 
 /** A larger database is compared only after the start, because its copy would delay a repair by minutes. Quorum default. */
 const maxCopyBytes = 256 * MiB;
-const hashMs = 30_000;
 
 export interface StoppedMember {
 	readonly host: MemberHost;
 	readonly files: MemberFiles;
-	readonly own: MemberState;
+	readonly own: Member;
+	/** The other members that vote. */
+	readonly voting: readonly Member[];
+}
+
+/** The hashes of the members that vote at one revision. */
+interface VoterHashes {
+	readonly hashes: readonly Hash[];
+	/** Members with a leader have every committed write, so a later revision is from another history. */
+	readonly areBehind: boolean;
 }
 
 /** Why the data of a member that does not respond is known to differ from that of the cluster. Read-only. */
 export async function findStoredDifference(
 	member: StoppedMember,
 	cluster: SeenCluster,
-	live: HostConnection,
 	signal: AbortSignal,
 ): Promise<string | undefined> {
 	const { name } = member.files;
-	const verdict = await compareDatabase(member, live, signal).catch((error: unknown) =>
+	const verdict = await compareDatabase(member, cluster, signal).catch((error: unknown) =>
 		error instanceof ExpectedError ? undefined : Promise.reject(error),
 	);
 	if (verdict === 'differs') {
@@ -50,8 +59,8 @@ export async function findStoredDifference(
 
 /** HashKV of a copy against that of the members, at the revision of the copy. Undefined after a compaction since. */
 async function compareDatabase(
-	{ host: { shell }, files: { look, data } }: StoppedMember,
-	{ state, secrets }: HostConnection,
+	{ host: { shell }, files: { look, data }, voting }: StoppedMember,
+	{ live, hosts }: SeenCluster,
 	signal: AbortSignal,
 ): Promise<'same' | 'differs' | undefined> {
 	const { dataDir, walDir } = look;
@@ -73,22 +82,41 @@ async function compareDatabase(
 		return undefined;
 	}
 	const { revision } = disk.database;
+	const [own, { hashes, areBehind }] = await Promise.all([
+		hashDatabase(disk.document, revision, signal),
+		live ? askAsClient(live, revision, signal) : askAsPeer(voting, revision, hosts),
+	]);
+	if (hashes.some(({ hash, compactRevision }) => hash === own.hash && compactRevision === own.compactRevision)) {
+		return 'same';
+	}
+	// A member in a crash loop can write while it is copied.
+	return (differsFromAll(own, hashes) || areBehind) && (await isExactCopy(shell, sums)) ? 'differs' : undefined;
+}
+
+async function askAsClient(
+	{ state, secrets }: HostConnection,
+	revision: number,
+	signal: AbortSignal,
+): Promise<VoterHashes> {
 	const sources = findSources(state).filter(member => liveVoters(state).includes(member));
 	const budget = { timeoutMs: hashMs, signal: AbortSignal.any([signal, AbortSignal.timeout(hashMs)]) };
 	const clients = sources.map(({ endpoint }) => new MemberClient(endpoint, secrets.access, budget));
-	const [own, replies] = await Promise.all([
-		hashDatabase(disk.document, revision, signal),
-		askAll(clients, client => hashOf(client, revision, signal)),
-	]).finally(() => clients.forEach(client => client.close()));
-	const hashes = answersOf(replies).filter(({ answer }) => answer.compactRevision === own.compactRevision);
-	if (hashes.some(({ answer }) => answer.hash === own.hash)) {
-		return 'same';
-	}
-	// Members with a leader have every committed write, so a later revision is from another history.
-	const isAhead =
-		sources.length > 0 && answersOf(replies).length === 0 && sources.every(({ status }) => status.revision < revision);
-	// A member in a crash loop can write while it is copied.
-	return (hashes.length > 0 || isAhead) && (await isExactCopy(shell, sums)) ? 'differs' : undefined;
+	const replies = await askAll(clients, client => hashOf(client, revision, signal)).finally(() =>
+		clients.forEach(client => client.close()),
+	);
+	const hashes = answersOf(replies).map(({ answer }) => answer);
+	const areBehind = sources.length > 0 && sources.every(({ status }) => status.revision < revision);
+	return { hashes, areBehind: areBehind && hashes.length === 0 };
+}
+
+async function askAsPeer(
+	voting: readonly Member[],
+	revision: number,
+	hosts: readonly MemberHost[],
+): Promise<VoterHashes> {
+	const answers = await Promise.all(voting.map(member => askPeerHash(member, revision, hosts)));
+	const hashes = answers.filter(answer => typeof answer === 'object');
+	return { hashes, areBehind: answers.length > 0 && answers.every(answer => answer === 'behind') };
 }
 
 /** By the last kept state in which the member was not down. */

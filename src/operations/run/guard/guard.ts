@@ -1,17 +1,20 @@
 import { t } from '../../../base/localize.ts';
+import { allNamesOf } from '../../../base/name-list.ts';
 import { isStarted } from '../../../etcd/analysis/cluster.ts';
 import { isOfAnotherCluster, listStoredMembers } from '../../../host/analysis/own-cluster.ts';
+import type { Member } from '../../../model/facts.ts';
 import { isLive, nameOrId } from '../../cluster-state.ts';
 import { onlyReports } from '../../gate/gate.ts';
-import { adviseReplacing, passGateFor } from '../../guard/live-data.ts';
+import { adviseReplacing, othersDifferId, passGateFor } from '../../guard/live-data.ts';
 import { StartRefused, VotesMissing, type MemberStart, type Risk } from '../../guard/member-start.ts';
-import { adviseReplacement } from '../../guard/next-commands.ts';
+import { adviseAssessment, adviseReplacement } from '../../guard/next-commands.ts';
 import { findFileObstacle, hasFiles, listOwnRisks, type MemberFiles } from '../../guard/own-files.ts';
 import { findVoteObstacle, haveOthersQuorum, type OwnVotes } from '../../guard/votes.ts';
 import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import type { GuardRun } from './assess-start.ts';
 import { findStoredDifference } from './compare-stopped.ts';
 import type { Votes } from './count-votes.ts';
+import { differsFromAll, hashPeers } from './peer-hashes.ts';
 import { findMemberHost, type MemberHost, type SeenCluster } from './read-cluster.ts';
 import { readMemberFiles } from './read-member.ts';
 
@@ -72,7 +75,7 @@ function notCompared(name: string): Risk {
 	return {
 		id: 'not-compared',
 		warning: t(
-			'Quorum cannot read the other members, for example because etcd requires a password. So it cannot tell whether {0} has damaged or old data, neither before nor after its start.',
+			'The other members send no hash of their data, neither to a client nor to a peer. So Quorum cannot tell whether {0} has damaged or old data, neither before nor after its start.',
 			name,
 		),
 		loss: t('If the data on {0} differs from that of the other members, it serves wrong values or lacks keys.', name),
@@ -85,11 +88,10 @@ interface SeenMember {
 	readonly votes: OwnVotes;
 }
 
-async function judgeWithQuorum(
-	{ name, gate, way }: MemberStart,
-	{ host, files, votes }: SeenMember,
-	{ cluster, signal, tell }: Guarding,
-): Promise<Risk[]> {
+async function judgeWithQuorum(start: MemberStart, member: SeenMember, guarding: Guarding): Promise<Risk[]> {
+	const { name, gate } = start;
+	const { host, files, votes } = member;
+	const { cluster } = guarding;
 	const { live } = cluster;
 	const present = { members: live?.state.members ?? votes.tally.voters, machines: cluster.hosts };
 	// A restart of a member that votes with the same data changes nothing about its cluster.
@@ -101,21 +103,54 @@ async function judgeWithQuorum(
 		]);
 	}
 	if (!live) {
-		// A way back returns a member that the plan itself has interrupted.
-		const joins = way === 'forward' && !votes.mayVote && !onlyReports(gate);
-		return joins ? [notCompared(name)] : [];
+		return judgeAsPeer(start, member, guarding);
 	}
 	const own = live.state.members.find(({ id }) => id === votes.ownId);
 	const risks = passGateFor(own, live.state, gate);
-	if (!own || isLive(own) || !isStarted(own) || votes.mayVote || !files.data) {
+	if (!own || isLive(own) || !isStarted(own) || votes.mayVote) {
 		return risks;
 	}
-	tell(t('Comparing the data of {0} with the cluster.', nameOrId(own)));
-	const difference = hasFiles(files.data)
-		? await findStoredDifference({ host, files, own }, cluster, live, signal)
-		: t('{0} has lost its data, and would vote without the entries that it has acknowledged.', name);
+	const difference = await findDifference(own, member, guarding);
 	if (difference !== undefined) {
 		throw new StartRefused([difference, ...adviseReplacing(own, live.state)]);
 	}
 	return risks;
+}
+
+/** The same judgment if etcd accepts no client from the hosts, for example because it requires a password. */
+async function judgeAsPeer({ name, gate, way }: MemberStart, member: SeenMember, guarding: Guarding): Promise<Risk[]> {
+	const { tally, ownId, mayVote } = member.votes;
+	const own = tally.voters.find(({ id }) => id === ownId);
+	const difference = own && isStarted(own) && !mayVote ? await findDifference(own, member, guarding) : undefined;
+	if (difference !== undefined) {
+		throw new StartRefused([difference, adviseReplacement(name)]);
+	}
+	if (onlyReports(gate) || tally.voters.length === 1) {
+		return [];
+	}
+	const hashes = await hashPeers(tally.voting, guarding.cluster.hosts);
+	if (hashes.some(one => hashes.some(other => differsFromAll(one, [other])))) {
+		const warning = t('{0} do not all have the same data.', allNamesOf(hashes.map(each => nameOrId(each.member))));
+		if (mayVote) {
+			throw new StartRefused([warning, adviseAssessment()]);
+		}
+		return [{ id: othersDifferId, warning }];
+	}
+	// A way back returns a member that the plan itself has interrupted.
+	return hashes.length === 0 && way === 'forward' && !mayVote ? [notCompared(name)] : [];
+}
+
+/** Why a member that is down must not join the others with its data. */
+async function findDifference(
+	own: Member,
+	{ host, files, votes }: SeenMember,
+	{ cluster, signal, tell }: Guarding,
+): Promise<string | undefined> {
+	if (!files.data) {
+		return undefined;
+	}
+	tell(t('Comparing the data of {0} with the cluster.', nameOrId(own)));
+	return hasFiles(files.data)
+		? findStoredDifference({ host, files, own, voting: votes.tally.voting }, cluster, signal)
+		: t('{0} has lost its data, and would vote without the entries that it has acknowledged.', files.name);
 }

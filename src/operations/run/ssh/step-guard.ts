@@ -1,14 +1,15 @@
 import { t } from '../../../base/localize.ts';
 import { sleep } from '../../../base/node/wait.ts';
 import type { GuardCondition } from '../../changes/hosts/node-action.ts';
-import { liveVoters } from '../../cluster-state.ts';
+import { liveVoters, nameOrId } from '../../cluster-state.ts';
 import { onlyReports } from '../../gate/gate.ts';
-import { adviseReplacing, findOwnDifference, othersDifferId } from '../../guard/live-data.ts';
+import { adviseReplacing, describeOddMember, findOwnDifference, othersDifferId } from '../../guard/live-data.ts';
 import { StartRefused, VotesMissing, type MemberStart, type Risk } from '../../guard/member-start.ts';
 import { leaseSeconds, lockMembers } from '../etcd/member-lock.ts';
 import { assessStarts, type GuardRun } from '../guard/assess-start.ts';
 import { countVotes } from '../guard/count-votes.ts';
 import { guardStart } from '../guard/guard.ts';
+import { differsFromAll, hashPeers } from '../guard/peer-hashes.ts';
 import {
 	findMemberHost,
 	readCluster,
@@ -133,13 +134,20 @@ export class StepGuard {
 	async #compare(condition: GuardCondition, signal: AbortSignal): Promise<string[]> {
 		using cluster = await readCluster(this.#hostsOf(condition), signal);
 		const host = cluster.hosts.find(({ login }) => login.ssh.name === condition.own.host);
-		const state = cluster.live?.state;
-		if (!host || !state) {
+		if (!host) {
 			return [];
 		}
-		const { ownId } = (await countVotes(cluster))(host);
+		const state = cluster.live?.state;
+		const wereEqual = !condition.accepted?.includes(othersDifferId);
+		const { ownId, tally } = (await countVotes(cluster))(host);
+		if (!state) {
+			const hashes = wereEqual ? await hashPeers(tally.voters, cluster.hosts) : [];
+			const own = hashes.find(({ member }) => member.id === ownId);
+			const others = hashes.filter(each => each !== own);
+			return own && differsFromAll(own, others) ? describeOddMember(nameOrId(own.member)) : [];
+		}
 		const own = state.members.find(({ id }) => id === ownId);
-		const differences = own ? findOwnDifference(own, state, !condition.accepted?.includes(othersDifferId)) : [];
+		const differences = own ? findOwnDifference(own, state, wereEqual) : [];
 		return own && differences.length > 0 ? [...differences, ...adviseReplacing(own, state)] : [];
 	}
 
