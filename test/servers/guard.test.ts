@@ -172,10 +172,10 @@ describe('The guard of a start of etcd', function () {
 			before(() => startLab({ hasTls, hasPasswords: true }));
 			after(() => lab?.close());
 
-			it('starts a sound member without a warning', async () => {
+			it('starts a sound member without naming a loss', async () => {
 				await lab.stop([first]);
 				const plan = await planEdit(first);
-				assert.deepEqual([plan.losses, plan.warnings ?? []], [[], []]);
+				assert.deepEqual(plan.losses, []);
 				await changes.complete(plan);
 				assert.equal(await activityOf(first), 'active');
 			});

@@ -18,8 +18,8 @@ import { hashDatabase, readDisks } from '../../../storage/inspect/read-disks.ts'
 import { liveVoters } from '../../cluster-state.ts';
 import { findSources } from '../../gate/source.ts';
 import type { MemberFiles } from '../../guard/own-files.ts';
-import { askPeerHash, differsFromAll, hashMs, type Hash } from './peer-hashes.ts';
-import type { HostConnection, MemberHost, SeenCluster } from './read-cluster.ts';
+import { askPeers, differsFromAll, hashMs, type Hash } from './peer-hashes.ts';
+import { getsHashes, type HostConnection, type MemberHost, type SeenCluster } from './read-cluster.ts';
 
 /** A larger database is compared only after the start, because its copy would delay a repair by minutes. Quorum default. */
 const maxCopyBytes = 256 * MiB;
@@ -84,7 +84,7 @@ async function compareDatabase(
 	const { revision } = disk.database;
 	const [own, { hashes, areBehind }] = await Promise.all([
 		hashDatabase(disk.document, revision, signal),
-		live ? askAsClient(live, revision, signal) : askAsPeer(voting, revision, hosts),
+		live && getsHashes(live) ? askAsClient(live, revision, signal) : askAsPeer(voting, revision, hosts),
 	]);
 	if (hashes.some(({ hash, compactRevision }) => hash === own.hash && compactRevision === own.compactRevision)) {
 		return 'same';
@@ -114,7 +114,7 @@ async function askAsPeer(
 	revision: number,
 	hosts: readonly MemberHost[],
 ): Promise<VoterHashes> {
-	const answers = await Promise.all(voting.map(member => askPeerHash(member, revision, hosts)));
+	const answers = await askPeers(voting, revision, hosts);
 	const hashes = answers.filter(answer => typeof answer === 'object');
 	return { hashes, areBehind: answers.length > 0 && answers.every(answer => answer === 'behind') };
 }

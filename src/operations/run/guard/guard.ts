@@ -15,7 +15,7 @@ import type { GuardRun } from './assess-start.ts';
 import { findStoredDifference } from './compare-stopped.ts';
 import type { Votes } from './count-votes.ts';
 import { differsFromAll, hashPeers } from './peer-hashes.ts';
-import { findMemberHost, type MemberHost, type SeenCluster } from './read-cluster.ts';
+import { findMemberHost, getsHashes, type MemberHost, type SeenCluster } from './read-cluster.ts';
 import { readMemberFiles } from './read-member.ts';
 
 /** What the guard has read, and how it asks for the assessment of the members that start together. */
@@ -107,6 +107,9 @@ async function judgeWithQuorum(start: MemberStart, member: SeenMember, guarding:
 	}
 	const own = live.state.members.find(({ id }) => id === votes.ownId);
 	const risks = passGateFor(own, live.state, gate);
+	if (!getsHashes(live)) {
+		return [...risks, ...(await judgeAsPeer(start, member, guarding))];
+	}
 	if (!own || isLive(own) || !isStarted(own) || votes.mayVote) {
 		return risks;
 	}
@@ -117,7 +120,7 @@ async function judgeWithQuorum(start: MemberStart, member: SeenMember, guarding:
 	return risks;
 }
 
-/** The same judgment if etcd accepts no client from the hosts, for example because it requires a password. */
+/** The same judgment if the client of the hosts gets no hashes, for example because etcd requires a password. */
 async function judgeAsPeer({ name, gate, way }: MemberStart, member: SeenMember, guarding: Guarding): Promise<Risk[]> {
 	const { tally, ownId, mayVote } = member.votes;
 	const own = tally.voters.find(({ id }) => id === ownId);

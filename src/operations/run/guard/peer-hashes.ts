@@ -7,7 +7,7 @@ import type { DataHash, Member } from '../../../model/facts.ts';
 import { isRunning } from './count-votes.ts';
 import type { MemberHost } from './read-cluster.ts';
 
-// The members compare their data over their peer ports, which need no password. The guard asks there if it is no client of etcd.
+// The members compare their data over their peer ports, which need no password. The guard asks there if its client may not.
 
 export type Hash = Pick<DataHash, 'hash' | 'compactRevision'>;
 
@@ -34,12 +34,23 @@ const response = v.pipe(
 	}),
 );
 
-/** `behind`: the member has not reached the revision. Undefined if it sends no hash. Revision 0 is its newest one. Read-only. */
-export async function askPeerHash(
-	member: Member,
+/** `behind`: the member has not reached the revision. Undefined if it sends no hash. */
+type PeerAnswer = PeerHash | 'behind' | undefined;
+
+/** Asks one member at a time, because a member applies no writes meanwhile. Revision 0 is the newest one of each. Read-only. */
+export async function askPeers(
+	members: readonly Member[],
 	revision: number,
 	hosts: readonly MemberHost[],
-): Promise<PeerHash | 'behind' | undefined> {
+): Promise<PeerAnswer[]> {
+	const answers: PeerAnswer[] = [];
+	for (const member of members) {
+		answers.push(await askPeer(member, revision, hosts));
+	}
+	return answers;
+}
+
+async function askPeer(member: Member, revision: number, hosts: readonly MemberHost[]): Promise<PeerAnswer> {
 	const running = hosts.filter(({ state }) => isRunning(state));
 	const host = running.find(({ state }) => findOwnMember([member], state)) ?? running[0] ?? hosts[0];
 	const [url] = member.peerUrls;
@@ -62,7 +73,7 @@ export async function askPeerHash(
 /** The hashes of the members that send one, all at the same revision. */
 export async function hashPeers(members: readonly Member[], hosts: readonly MemberHost[]): Promise<PeerHash[]> {
 	const askAt = async (asked: readonly Member[], revision: number): Promise<PeerHash[]> => {
-		const answers = await Promise.all(asked.map(member => askPeerHash(member, revision, hosts)));
+		const answers = await askPeers(asked, revision, hosts);
 		return answers.filter(answer => typeof answer === 'object');
 	};
 	const newest = await askAt(members, 0);

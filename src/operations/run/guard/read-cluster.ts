@@ -8,7 +8,7 @@ import type { NodeSecrets } from '../../../connect/connect.ts';
 import type { Connection } from '../../../etcd/connection/connection.ts';
 import { rootShell, type HostShell } from '../../../host/node/shell.ts';
 import { routeTo, type HostRoute } from '../../../net/route/host-route.ts';
-import type { ClusterState } from '../../cluster-state.ts';
+import { liveVoters, type ClusterState } from '../../cluster-state.ts';
 import { readClusterState } from '../cluster-state.ts';
 
 /** For a plan that has no time limit of its own. */
@@ -95,6 +95,11 @@ async function readMembers(
 		}
 		throw error;
 	}
+}
+
+/** With authentication, the certificate of a host can be that of a user who may list the members, but not hash their data. */
+export function getsHashes({ state }: HostConnection): boolean {
+	return (state.comparison?.unhashed.length ?? 0) < liveVoters(state).length;
 }
 
 /** `host` is the name in the plan. Throws `ExpectedError` if it could not be read. */

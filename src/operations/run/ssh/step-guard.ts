@@ -12,6 +12,7 @@ import { guardStart } from '../guard/guard.ts';
 import { differsFromAll, hashPeers } from '../guard/peer-hashes.ts';
 import {
 	findMemberHost,
+	getsHashes,
 	readCluster,
 	type GuardHosts,
 	type MemberHost,
@@ -137,18 +138,21 @@ export class StepGuard {
 		if (!host) {
 			return [];
 		}
-		const state = cluster.live?.state;
+		const { live } = cluster;
 		const wereEqual = !condition.accepted?.includes(othersDifferId);
 		const { ownId, tally } = (await countVotes(cluster))(host);
-		if (!state) {
-			const hashes = wereEqual ? await hashPeers(tally.voters, cluster.hosts) : [];
-			const own = hashes.find(({ member }) => member.id === ownId);
-			const others = hashes.filter(each => each !== own);
-			return own && differsFromAll(own, others) ? describeOddMember(nameOrId(own.member)) : [];
+		const own = live?.state.members.find(({ id }) => id === ownId);
+		const differences = live && own ? findOwnDifference(own, live.state, wereEqual) : [];
+		if (live && own && differences.length > 0) {
+			return [...differences, ...adviseReplacing(own, live.state)];
 		}
-		const own = state.members.find(({ id }) => id === ownId);
-		const differences = own ? findOwnDifference(own, state, wereEqual) : [];
-		return own && differences.length > 0 ? [...differences, ...adviseReplacing(own, state)] : [];
+		if (!wereEqual || (live && getsHashes(live))) {
+			return [];
+		}
+		const hashes = await hashPeers(tally.voters, cluster.hosts);
+		const ofOwn = hashes.find(({ member }) => member.id === ownId);
+		const others = hashes.filter(each => each !== ofOwn);
+		return ofOwn && differsFromAll(ofOwn, others) ? describeOddMember(nameOrId(ofOwn.member)) : [];
 	}
 
 	async close(): Promise<void> {
