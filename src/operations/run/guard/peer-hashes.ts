@@ -20,9 +20,9 @@ export interface PeerHash extends Hash {
 /** Hashing reads the whole database. Quorum default. */
 export const hashMs = 30_000;
 
-/** Arguments: CA, certificate, and key, or empty, then the peer URL and the revision. */
+/** A peer port offers HTTP/2, but serves this path only without it. Arguments: CA, certificate, and key, or empty, then the URL and the revision. */
 const hashScript = `curl -q -sg --noproxy '*' -m ${hashMs / 1000} --connect-timeout 3 \${1:+--cacert "$1"} \${2:+--cert "$2"} \${3:+--key "$3"} \\
-	-X GET -d "{\\"revision\\":$5}" "$4/members/hashkv" || true`;
+	--http1.1 -X GET -d "{\\"revision\\":$5}" "$4/members/hashkv" || true`;
 
 const response = v.pipe(
 	v.string(),
