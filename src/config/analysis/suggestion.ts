@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Problem } from '../../model/finding.ts';
 
-/** Asks "Did you mean", but only if the problem has the quick fix for it. No other place in a rule may ask that. */
+/** Asks "Did you mean", but only if the problem has the quick fix for it. */
 export function withSuggestion(problem: Problem, meant: string | undefined): Problem {
 	return meant !== undefined && problem.fix
 		? { ...problem, message: `${problem.message} ${t('Did you mean "{0}"?', meant)}` }

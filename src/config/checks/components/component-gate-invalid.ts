@@ -78,9 +78,11 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 			gate,
 			kubernetesGateNames.filter(name => hasGate(name, minor)),
 		);
-		const fix = meant === undefined ? undefined : renameGate({ gate, value, site, part }, meant, component);
+		// A fix on a host would apply it too, and a name that is only similar turns on another feature.
+		const isMistyped = meant !== undefined && isTypo(gate, meant);
+		const fix = isMistyped ? renameGate({ gate, value, site, part }, meant, component) : undefined;
 		const problem = at(t('Kubernetes has no feature gate "{0}".', gate), adviseOnUnknownName(gate, meant));
-		return withSuggestion(asUnknown({ ...problem, ...(fix && { fix }) }, gap, isTypo(gate, meant)), meant);
+		return withSuggestion(asUnknown({ ...problem, ...(fix && { fix }) }, gap, isMistyped), meant);
 	}
 	const { removed, stages, components } = known;
 	const removal =
