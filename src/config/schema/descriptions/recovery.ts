@@ -6,7 +6,7 @@ export const recoveryFields = sentences({
 	member_name: 'Name of the etcd member on the host, if it differs from the name of the host',
 	host: 'Address for SSH connections to the host',
 	ssh: 'SSH login of the host. etcd-recovery reads the login only here.',
-	username: 'SSH user. Must be root or have sudo without a password, to read and move etcd files.',
+	username: 'SSH user. Must be root or have sudo, to read and move etcd files.',
 	password: 'Password of the SSH user. Make sure that only you can read this file, or use a private key instead.',
 	private_key: 'Private key file of the SSH user',
 	passphrase: 'Passphrase of the private key, if it is encrypted',
