@@ -248,7 +248,10 @@ spec:
 		);
 		const shell = await shellOf(cluster, 'cp-1');
 		const node = await surveyNode(shell.host, shell);
-		assert.equal(identityOf(node), (await cluster.hosts.run('cp-1', `set -- ${node.certificatesDir}; ${printIdentity}`)).trim());
+		assert.equal(
+			identityOf(node),
+			(await cluster.hosts.run('cp-1', `set -- ${node.certificatesDir}; ${printIdentity}`)).trim(),
+		);
 		assert.deepEqual(
 			[node.role, node.missingTools, node.authorities.map(({ pair }) => pair), node.nodeName, node.isReady],
 			['control-plane', [], ['matches', 'missing'], 'one', false],

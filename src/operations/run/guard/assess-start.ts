@@ -1,6 +1,9 @@
 import { PrivateFolder } from '../../../base/node/private-folder.ts';
+import { exits } from '../../../host/changes/propose/subject.ts';
+import { memberComponents } from '../../changes/hosts/member-probe.ts';
 import { judgeCopies } from '../../guard/copies.ts';
-import type { MemberStart, Risk } from '../../guard/member-start.ts';
+import { StartRefused, type MemberStart, type Risk } from '../../guard/member-start.ts';
+import { isStoppedOnPurpose } from '../../guard/own-files.ts';
 import { decide } from '../../recovery/decide.ts';
 import { assessWithLosses } from '../recover/assess.ts';
 import type { SeenCluster } from './read-cluster.ts';
@@ -10,11 +13,36 @@ export interface GuardRun {
 	tell(message: string): void;
 }
 
+/** Quorum default. */
+const maxAssessments = 4;
+
 /**
- * The assessment of a recovery, with the files that these members will start with. Throws `StartRefused`. The copies are deleted
- * afterward.
+ * The assessment of a recovery, with the files that these members will start with. Throws `StartRefused`. A member in a crash loop
+ * can give the others a quorum for a moment, so that copies are from before and after a write. There, a refusal must repeat itself.
  */
 export async function assessStarts(
+	starts: readonly MemberStart[],
+	cluster: SeenCluster,
+	run: GuardRun,
+): Promise<Risk[]> {
+	const mayWrite = cluster.hosts.some(
+		({ state }) => !isStoppedOnPurpose(state) && memberComponents(state).some(one => exits(one, state)),
+	);
+	let refusal: string | undefined;
+	for (let count = 1; ; count++) {
+		try {
+			return await assessOnce(starts, cluster, run);
+		} catch (error) {
+			if (!(error instanceof StartRefused) || !mayWrite || error.message === refusal || count === maxAssessments) {
+				throw error;
+			}
+			refusal = error.message;
+		}
+	}
+}
+
+/** The copies are deleted afterward. */
+async function assessOnce(
 	starts: readonly MemberStart[],
 	{ given, hosts, live }: SeenCluster,
 	{ signal, tell }: GuardRun,
