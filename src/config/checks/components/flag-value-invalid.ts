@@ -58,18 +58,7 @@ export default configCheck({
 					resourceProblem(setting.flag, text, minor) ??
 					(isField && /^0s?$/.test(text) ? undefined : rangeProblem(flag, text, minor));
 				if (message !== undefined) {
-					const fix = setting.isField ? undefined : fixValue(component, setting, text);
-					const problem = problemAt(site, message, {
-						fix,
-						...(isUnvalidated(setting.flag, minor) && { severity: 'warning' }),
-					});
-					const key = text
-						.split(',')
-						.map(pair => pair.split(/[<=]/, 1).join().trim())
-						.find(each => resourceProblem(setting.flag, `${each}=0`) === message);
-					yield key === undefined
-						? problem
-						: withMeantKey(problem, setting.flag, key, meant => fixItem(component, setting, key, meant));
+					yield describeInvalid(component, setting, text, message);
 				} else {
 					yield* unknownItems(component, setting, text);
 				}
@@ -77,6 +66,21 @@ export default configCheck({
 		}
 	},
 });
+
+function describeInvalid(component: Component, setting: Setting, text: string, message: string): Problem {
+	const fix = setting.isField ? undefined : fixValue(component, setting, text);
+	const problem = problemAt(setting.site, message, {
+		fix,
+		...(isUnvalidated(setting.flag, minorVersionOf(component)) && { severity: 'warning' }),
+	});
+	const key = text
+		.split(',')
+		.map(pair => pair.split(/[<=]/, 1).join().trim())
+		.find(each => resourceProblem(setting.flag, `${each}=0`) === message);
+	return key === undefined
+		? problem
+		: withMeantKey(problem, setting.flag, key, meant => fixItem(component, setting, key, meant));
+}
 
 function fixValue(component: Component, setting: Setting, text: string): Fix | undefined {
 	const type = kubernetesFlag(component.name, setting.flag)?.type;

@@ -24,7 +24,16 @@ describe('A setting that differs', function () {
 		const [cause] = judgeRecorded('etcd-3-021/ssh').causes;
 		assert.deepEqual([cause.location.line, hasSuspect(cause)], [6, false]);
 		assert.doesNotMatch(JSON.stringify(cause.steps), /http:/);
-		assert.ok(cause.evidence.some(line => line.includes('http://10.78.0.11:2380')));
+	});
+
+	it('shows the plain URL in the member list beside an https URL without a certificate', () => {
+		const peerUrls = ['http://10.78.0.11:2380'];
+		const { causes } = judgeRecorded('etcd-3-021/ssh', facts => {
+			facts.hosts[0].state.etcdData.members = [
+				{ id: 'a1', name: 'etcd-1', peerUrls, clientUrls: [], isLearner: false },
+			];
+		});
+		assert.ok(causes[0].evidence.some(line => line.includes(peerUrls[0])));
 	});
 
 	it('is no suspect if it cannot produce the error', () => {

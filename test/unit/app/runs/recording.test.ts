@@ -148,9 +148,10 @@ describe('reading a recording', () => {
 
 describe('recordings of real clusters', () => {
 	const expected = {
-		'healthy-3.6.json': [],
-		'nospace-3.6.json': ['etcd/alarm-nospace', 'etcd/quota-near-limit'],
-		'one-member-down-3.6.json': ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
+		// Their etcd is older than a fix of its access control.
+		'healthy-3.6.json': ['etcd/version-with-known-bug'],
+		'nospace-3.6.json': ['etcd/alarm-nospace', 'etcd/quota-near-limit', 'etcd/version-with-known-bug'],
+		'one-member-down-3.6.json': ['etcd/member-unreachable', 'etcd/quorum-at-risk', 'etcd/version-with-known-bug'],
 	};
 	for (const [file, ids] of Object.entries(expected)) {
 		it(`${file} has the expected errors and warnings`, () => {

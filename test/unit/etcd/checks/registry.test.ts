@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { newestReleases } from '../../../../src/etcd/analysis/known-bugs.ts';
 import { existsSync } from 'node:fs';
 import { checkIds, fileOfCheck } from '../../../../scripts/check-files.ts';
 import { checks } from '../../../../src/etcd/checks/index.ts';
@@ -44,13 +45,16 @@ describe('the list of checks', () => {
 		assert.deepEqual(missing, []);
 	});
 
+	const newestOf36 = newestReleases.find(version => version.startsWith('3.6.'));
 	for (const [name, facts] of [
 		['a healthy cluster', factsOf()],
 		['a healthy cluster with TLS', secureFactsOf()],
 		['a busy healthy cluster', busy(factsOf())],
 	] as const) {
 		it(`reports only information for ${name}`, () => {
-			const report = diagnose(checks, { facts, gaps: {} }, defaultSettings, { name: '', takenAt: now });
+			const statuses = facts.statuses.map(reply => ({ ...reply, answer: { ...reply.answer, version: newestOf36 } }));
+			const collected = { facts: { ...facts, statuses }, gaps: {} };
+			const report = diagnose(checks, collected, defaultSettings, { name: '', takenAt: now });
 			const grave = findingsOf(report).filter(({ severity }) => severity !== 'info');
 			assert.deepEqual(grave, []);
 		});
