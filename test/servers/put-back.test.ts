@@ -39,7 +39,9 @@ describe('quorum fix with the state of a healthy etcd puts back', function () {
 		await putBack(/Changed: - Put back \S+server\.crt on etcd-2/);
 	});
 
-	it('a CA that was replaced on all hosts', async () => {
+	it('a CA that was replaced on all hosts', async function () {
+		// No member responds, so the guard waits for all its time limits: in the dry run, the plan and the steps.
+		this.timeout(480_000);
 		const { cert } = cluster.authorities.other.ca;
 		await Promise.all(cluster.hosts.map(each => restartWith(each, `cat ${cert} >${pkiDir}/ca.crt`)));
 		await putBack(/Changed: - Put back \S+ca\.crt on etcd-1, etcd-2,? and etcd-3/);
