@@ -1,4 +1,4 @@
-import type { NodeChoice } from '../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../app/nodes/node-choice.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { parseDestination } from '../net/ssh/ssh-host.ts';

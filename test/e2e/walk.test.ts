@@ -197,7 +197,7 @@ describe('A window with a faulty cluster', function () {
 		await page.locator('.tab.active', { hasText: 'Untitled' }).waitFor();
 		await page.keyboard.press('Control+Space');
 		await accept('ClusterConfiguration');
-		await page.locator('.view-line', { hasText: 'kubernetesVersion: v1.36.0' }).waitFor();
+		await page.locator('.view-line', { hasText: 'kubernetesVersion: v1.38.0' }).waitFor();
 		await page.keyboard.press('Escape');
 		await page.keyboard.press('Control+End');
 		await page.keyboard.insertText('etcd: { local: { extraArgs: [{ name: heartbeat-i }] } }');

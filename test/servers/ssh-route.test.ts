@@ -3,7 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { routeTo } from '../../src/net/route/host-route.ts';
+import { routeTo } from '../../src/net/route/route-to.ts';
 import { inOneRun } from '../../src/net/route/one-run.ts';
 import type { SshHost } from '../../src/net/ssh/ssh-host.ts';
 import { runOnHost } from '../support/run-on-host.ts';

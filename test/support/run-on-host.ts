@@ -1,5 +1,5 @@
 import type { CommandStreams, Ran } from '../../src/net/route/command.ts';
-import { routeTo } from '../../src/net/route/host-route.ts';
+import { routeTo } from '../../src/net/route/route-to.ts';
 import type { HostSecrets, SshHost } from '../../src/net/ssh/ssh-host.ts';
 
 interface Options extends CommandStreams {

@@ -25,7 +25,7 @@ import { openApi } from './api-of-nodes.ts';
 import { hasComponentDown } from './cluster-of-host.ts';
 import { neededMs, testNodes, type Listed } from './connections-of-nodes.ts';
 import { openEtcd, type NodeProbes } from './etcd-of-nodes.ts';
-import { listLogins } from './node-choice.ts';
+import { listLogins, type NodeChoice } from './node-choice.ts';
 import {
 	openRoutes,
 	readNode,
@@ -33,10 +33,7 @@ import {
 	type OpenNode,
 	type ReadNode,
 	type RoutedLogin,
-	type SshLogin,
 } from './open-node.ts';
-
-export type NodeChoice = { readonly kind: 'local' } | { readonly kind: 'ssh'; readonly hosts: readonly SshLogin[] };
 
 export interface NodeOptions extends DiagnoseOptions {
 	/** The user chose `windowMs`. Otherwise, an outage is reported without waiting for it. */

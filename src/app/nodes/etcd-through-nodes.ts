@@ -1,8 +1,7 @@
 import type { NodeSecrets } from '../../connect/connect.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
-import type { NodeChoice } from './diagnose-nodes.ts';
 import { accessOfNodes } from './etcd-of-nodes.ts';
-import { listLogins } from './node-choice.ts';
+import { listLogins, type NodeChoice } from './node-choice.ts';
 import { openRoutes, readNode } from './open-node.ts';
 
 export interface EtcdThroughNodes {

@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { withDeadline } from '../../base/node/with-deadline.ts';
 import { lookMs, rootShell } from '../../host/node/shell.ts';
 import type { HostReply } from '../../model/host.ts';
-import { routeTo } from '../../net/route/host-route.ts';
+import { routeTo } from '../../net/route/route-to.ts';
 import { destinationOf } from '../../net/ssh/ssh-host.ts';
 import type { SshLogin } from '../nodes/open-node.ts';
 import { pollTail, type LogSource } from './log-source.ts';

@@ -8,7 +8,8 @@ import type { LiveCluster } from '../browse/live-cluster.ts';
 import type { CommandAccess } from '../command-writer.ts';
 import type { DiagnoseOptions } from '../diagnosis.ts';
 import type { KubernetesOptions } from '../kubernetes/diagnose.ts';
-import type { NodeChoice, NodeOptions } from '../nodes/diagnose-nodes.ts';
+import type { NodeOptions } from '../nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../nodes/node-choice.ts';
 import type { SetOptions } from '../stateful-set/diagnose-stateful-set.ts';
 import type { SetSelection } from '../stateful-set/find-stateful-set.ts';
 

@@ -1,6 +1,5 @@
-import { listLogins } from '../../app/nodes/node-choice.ts';
+import { listLogins, type NodeChoice } from '../../app/nodes/node-choice.ts';
 import type { Run } from '../../app/diagnosis.ts';
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import { openEtcdThroughNodes } from '../../app/nodes/etcd-through-nodes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

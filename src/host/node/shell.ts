@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import type { CommandStreams, Ran } from '../../net/route/command.ts';
-import { routeTo, type HostRoute } from '../../net/route/host-route.ts';
+import type { HostRoute } from '../../net/route/host-route.ts';
+import { routeTo } from '../../net/route/route-to.ts';
 import { limitLogin } from '../../net/route/limit-login.ts';
 import { localHost, type HostSecrets, type SshHost } from '../../net/ssh/ssh-host.ts';
 

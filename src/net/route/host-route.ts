@@ -1,9 +1,7 @@
-import type { HostSecrets, SshHost } from '../ssh/ssh-host.ts';
+import type { SshHost } from '../ssh/ssh-host.ts';
 import type { Rights } from '../ssh/start-shell.ts';
 import type { Tunnel } from '../ssh/tunnel.ts';
 import type { CommandStreams, Ran } from './command.ts';
-import { localRoute } from './local-route.ts';
-import { sessionRoute } from './session-route.ts';
 
 /** The way to one host. `commandThrough` prints a command that takes it. */
 export interface HostRoute {
@@ -18,9 +16,4 @@ export interface HostRoute {
 	hasAskedSince(time: number): boolean;
 	/** Ends the commands and connections of this route. The other routes of the run keep the session. */
 	close(): void;
-}
-
-/** Connects with the first use. Outside of `inOneRun`, its session ends after `idleMs` without a command. */
-export function routeTo(host: SshHost, secrets?: HostSecrets, idleMs?: number): HostRoute {
-	return host.isLocal ? localRoute(host) : sessionRoute(host, secrets, idleMs);
 }

@@ -1,5 +1,5 @@
 import type { Run } from '../../app/diagnosis.ts';
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import type { Change } from '../../model/changes/change.ts';
 import type { FoundCause } from '../../model/cause.ts';
 import type { Guess } from '../../model/states/suspect-change.ts';

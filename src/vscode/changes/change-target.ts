@@ -1,5 +1,5 @@
 import { workspace } from 'vscode';
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { ChangeTarget } from '../../operations/changes/request.ts';

@@ -1,4 +1,4 @@
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import type { App } from '../app.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { diagnoseAndTell } from '../diagnosis/diagnose-etcd.ts';

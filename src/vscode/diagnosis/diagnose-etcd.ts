@@ -1,4 +1,4 @@
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import type { App } from '../app.ts';
 import { prepareDiagnosis } from '../connection/diagnose-connection.ts';
 import { clusterKeyOf } from '../ui/choose.ts';

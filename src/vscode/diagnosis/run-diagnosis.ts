@@ -1,7 +1,7 @@
 import type { Host, Run } from '../../app/diagnosis.ts';
 import { addHosts } from '../../app/live/add-hosts.ts';
 import { keepFailingHosts } from '../../app/live/held-hosts.ts';
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import type { SourceRun } from '../../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
 import { t } from '../../base/localize.ts';

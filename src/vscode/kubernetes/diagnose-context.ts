@@ -1,6 +1,6 @@
 import { NotConnectedError } from '../../app/browse/not-connected.ts';
 import type { KubernetesOptions } from '../../app/kubernetes/diagnose.ts';
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/diagnose.ts';

@@ -1,4 +1,4 @@
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import { t } from '../../base/localize.ts';
 import type { Source } from '../session.ts';
 import { thisMachineKey } from './this-machine.ts';

@@ -1,6 +1,6 @@
 import { access, constants } from 'node:fs/promises';
 import type { Run } from '../../app/diagnosis.ts';
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { sourceOf, type Cluster } from '../clusters/cluster.ts';

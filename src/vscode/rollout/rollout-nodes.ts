@@ -1,4 +1,4 @@
-import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/node-choice.ts';
 import { t } from '../../base/localize.ts';
 import type { Listing } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';

@@ -10,7 +10,7 @@ import { writeSteps } from '../../../src/engine/commands.ts';
 import { diagnoseHosts, diagnoseMembers } from '../../../src/etcd/steps/host-steps.ts';
 import { explainError } from '../../../src/logs/explain.ts';
 import { manual } from '../../../src/model/action.ts';
-import { routeTo } from '../../../src/net/route/host-route.ts';
+import { routeTo } from '../../../src/net/route/route-to.ts';
 import { parseDestination } from '../../../src/net/ssh/ssh-host.ts';
 import { freePort } from '../../support/ports.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';

@@ -7,7 +7,8 @@ import { t } from '../../../base/localize.ts';
 import type { NodeSecrets } from '../../../connect/connect.ts';
 import type { Connection } from '../../../etcd/connection/connection.ts';
 import { rootShell, type HostShell } from '../../../host/node/shell.ts';
-import { routeTo, type HostRoute } from '../../../net/route/host-route.ts';
+import type { HostRoute } from '../../../net/route/host-route.ts';
+import { routeTo } from '../../../net/route/route-to.ts';
 import { liveVoters, type ClusterState } from '../../cluster-state.ts';
 import { readClusterState } from '../cluster-state.ts';
 

@@ -5,7 +5,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { readingShell } from '../../../host/node/shell.ts';
 import { openCluster, type OpenCluster } from '../../../kubernetes/client/open-cluster.ts';
-import { routeTo } from '../../../net/route/host-route.ts';
+import { routeTo } from '../../../net/route/route-to.ts';
 import type { ApiRoute } from '../../changes/object-step.ts';
 
 /** The default time limit of an admission webhook, and some time for the rest of the request. */
