@@ -26,14 +26,7 @@ import { hasComponentDown } from './cluster-of-host.ts';
 import { neededMs, testNodes, type Listed } from './connections-of-nodes.ts';
 import { openEtcd, type NodeProbes } from './etcd-of-nodes.ts';
 import { listLogins, type NodeChoice } from './node-choice.ts';
-import {
-	openRoutes,
-	readNode,
-	shareOfHost,
-	type OpenNode,
-	type ReadNode,
-	type RoutedLogin,
-} from './open-node.ts';
+import { openRoutes, readNode, shareOfHost, type OpenNode, type ReadNode, type RoutedLogin } from './open-node.ts';
 
 export interface NodeOptions extends DiagnoseOptions {
 	/** The user chose `windowMs`. Otherwise, an outage is reported without waiting for it. */
