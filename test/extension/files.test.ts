@@ -45,7 +45,7 @@ describe('An edited file', () => {
 		assert.ok(quick.some(({ title }) => title === 'Convert to a list' || title.startsWith('Use "10.244')));
 
 		assert.ok(await fixAll(document));
-		assert.equal(document.getText(), broken.replace('16, fd00', '16,fd00'));
+		assert.equal(document.getText(), broken.replace('10.244.0.0/16, fd00::/56', '"10.244.0.0/16,fd00::/56"'));
 		await eventually('one problem', () => (ours(document).length === 1 ? true : undefined));
 	});
 
